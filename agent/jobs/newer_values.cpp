@@ -44,6 +44,9 @@ public:
     {
         if (!m_base.version.isEmpty() && isBase(now.shownVersion, now.times))
             return true;
+        // After a rollback, a version's time doesn't say when it became current.
+        if (now.times.createdAt && now.times.createdAt < m_base.versionCreatedAt)
+            return false;
         const auto writtenAt = writeTimeOf(now);
         return m_base.submittedAt &&
                (writtenAt ? *writtenAt <= *m_base.submittedAt : !m_base.exists.has_value());

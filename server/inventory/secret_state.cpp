@@ -82,12 +82,24 @@ bool mayBeOutdated(const KnownState &known, const SecretReport &report, core::Ti
     return known.knownUntil >= std::min(report.startedAt, showsAllUntil);
 }
 
+/// Returns whether the version may have become current at any time since the last report. That's
+/// the case after a rollback to an older version, or if an agent only reported the version's name.
+bool hidesTimeOfChange(const KnownState &known, const SecretState &seen)
+{
+    if (!seen.versionCreatedAt)
+        return !seen.updatedAt && seen.form.isEmpty();
+    return !api::factsOf(known.providerType).hasNumberedVersions &&
+           seen.versionCreatedAt < known.version.createdAt;
+}
+
 std::optional<OutsideVersion> outsideVersionOf(const KnownState &known, const SecretState &seen,
                                                core::Timestamp now)
 {
     if (!seen.exists || likenessOf(known, seen) == Likeness::Same)
         return std::nullopt;
     const ObservedVersion previous = observedVersionOf(known);
+    if (previous.seenAt && hidesTimeOfChange(known, seen))
+        return OutsideVersion{.writtenAt = now, .previous = previous};
     const auto writtenAt =
         std::max(seen.versionCreatedAt ? seen.versionCreatedAt : seen.updatedAt, previous.seenAt);
     if (!writtenAt)

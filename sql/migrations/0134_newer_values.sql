@@ -23,7 +23,9 @@ CREATE INDEX outside_versions_by_secret ON outside_versions (secret_id, written_
 INSERT INTO outside_versions (secret_id, written_at, seen_at)
 SELECT s.id, least(s.other_version_at, coalesce(s.version_created_at, s.updated_at_source)), s.other_version_at
 FROM secrets s
+-- The first sighting of a secret also set other_version_at, and without a time from the store, it says nothing about a write.
 WHERE s.other_version_at IS NOT NULL
+  AND (coalesce(s.version_created_at, s.updated_at_source) IS NOT NULL OR s.other_version_at > s.first_seen_at + interval '1 second')
   AND s.id IN (SELECT sb_secret_id(r.secret_id) FROM access_requests r WHERE r.type = 'patch' AND r.status IN ('pending', 'approved'));
 
 CREATE FUNCTION sb_first_submitted(kept_since jsonb, created_at timestamptz, key text) RETURNS timestamptz
@@ -90,7 +92,7 @@ BEGIN
                                                       'version_created_at', sb_us(o.previous_version_created_at),
                                                       'seen_at', sb_us(o.previous_seen_at))) AS facts
             FROM outside o
-            WHERE o.written_at > submitted.at AND (latest.replaces IS NOT TRUE OR o.previous_seen_at >= latest.finished_at)
+            WHERE o.written_at > submitted.at AND (latest.replaces IS NOT TRUE OR coalesce(o.previous_seen_at, o.written_at) >= latest.finished_at)
             ORDER BY o.seen_at LIMIT 1) AS change ON true
         WHERE latest.is_later AND latest.finished_at > shown OR change.facts IS NOT NULL);
 END $$;

@@ -133,6 +133,8 @@ private Q_SLOTS:
             << submittedAt(25, fresh(u"1"_s, 10)) << QString();
         QTest::newRow("outdated base, the key changed afterwards")
             << submittedAt(15, fresh(u"1"_s, 10)) << key;
+        QTest::newRow("outdated base, rolled back to an older version")
+            << submittedAt(50, fresh(u"7"_s, 40)) << u"the secret"_s;
         QTest::newRow("no base, the key changed first") << submittedAt(25) << QString();
         QTest::newRow("no base, the key changed afterwards") << submittedAt(15) << key;
         QTest::newRow("no base, created afterwards") << submittedAt(5) << key;

@@ -99,7 +99,8 @@ private:
     {
         const QString setting = u"self-approval"_s;
         if (m_after.allowSelfApproval && !m_before.allowSelfApproval && !own().allowSelfApproval &&
-            api::approvalsNeeded(own()) < api::approvalsNeeded(m_after))
+            (api::approvalsNeeded(m_after) == 0 ||
+             api::approvalsNeeded(own()) < api::approvalsNeeded(m_after)))
             m_result.keptSettings.append(setting);
         else
             followMember(setting, &Workflow::allowSelfApproval);

@@ -164,7 +164,7 @@ FollowingEdits editsFollowing(const WorkflowChange &change, RuleSet rules)
     }
     if (const qsizetype more = result.notes.size() - maxNamedProtections; more > 0)
         result.notes = result.notes.first(maxNamedProtections)
-                       << u"This change is also incomplete in %1."_s.arg(
+                       << u"Some settings weren't carried over to %1."_s.arg(
                               countText(more, u"more protected folder"_s));
     return result;
 }

@@ -231,7 +231,8 @@ Result<AccessRequest> RequestQuery::get(const domain::CallContext &call, const Q
         request = m_unitOfWork.readOnce(query);
     if (!request)
         return failure(request);
-    if (request->isPending())
+    // A member that only waits for its set keeps its approval, as an approved request does.
+    if (request->isPending() && !request->waitsForSet.value_or(false))
         m_unitOfWork.readOnce([&](Transaction &tx) { markOutdatedRule(tx, *request); });
     if (request->isReadyToReveal() && m_unitOfWork.readOnce([&](Transaction &tx) {
             return storage::request_warnings::isChangedAfterRead(tx, id);

@@ -16,7 +16,7 @@ void markNewerValuesInSet(storage::Transaction &tx,
     if (first == members.end())
         return;
     auto changed = storage::newer_values::findInSet(tx, (*first)->request.setId.value());
-    changed.removeIf([](auto each) { return each->values.empty(); });
+    changed.removeIf([](auto each) { return each->values.empty() && !each->isDeleted; });
     for (storage::OpenedRequest *member : members)
         member->warnings.hasNewerValueInSet =
             canBeWarned(member) && changed.size() > (changed.contains(member->request.id) ? 1 : 0);

@@ -4,6 +4,7 @@
 #include "server/platform/common/address_block.h"
 #include "server/platform/common/scope_match.h"
 #include "server/requests/decide/approval_rules.h"
+#include "server/requests/decide/current_rule.h"
 #include "server/requests/request_audit.h"
 #include "server/requests/request_permissions.h"
 #include "server/requests/request_visibility.h"
@@ -188,6 +189,11 @@ Result<AccessRequest> ValueSupply::claim(Transaction &tx, const domain::CallCont
     if (!request || !storage::open_asks::take(tx, offer.requestId, offer.keyName, call.actor.id,
                                               offer.linkHash))
         return offer.linkHash.isEmpty() ? notAsked() : deadLink();
+    // No vote will follow, so this is the last chance to notice a stricter rule.
+    if (domain::approvesItself(request->snapshot)) {
+        if (const auto current = checkRuleIsCurrent(tx, *request); !current)
+            return failure(current);
+    }
     qint64 bytesStored = 0;
     for (const domain::SecretWrap &other : storage::wraps::listByRequest(tx, offer.requestId))
         bytesStored += domain::countedBytes(*request, other.keyName, other.byteLength);

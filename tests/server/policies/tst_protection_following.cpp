@@ -229,6 +229,14 @@ private Q_SLOTS:
         QCOMPARE(shop.setting(folder, "allow_self_approval"), QJsonValue(false));
     }
 
+    void folderDoesNotGetSelfApprovalFromARuleWithoutApprovals()
+    {
+        ProtectedShop shop;
+        VERIFY_STATUS(shop.edit(production, R"("min_approvers":0,"allow_self_approval":true)"),
+                      200);
+        QCOMPARE(shop.setting(folder, "allow_self_approval"), QJsonValue(false));
+    }
+
     void relaxingReadRuleDoesNotRelaxChanges()
     {
         ProtectedShop shop;

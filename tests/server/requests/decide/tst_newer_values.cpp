@@ -283,6 +283,17 @@ private Q_SLOTS:
         QCOMPARE(claimedBases().at(0)[u"version"].toString(), u"2"_s);
     }
 
+    void outsideChangeWithoutATimeCountsAsNewer()
+    {
+        const QString id = submit();
+        m_broker->approve(submit({u"L"_s}));
+        // After a crash, an agent only knows the name of the version that it replaced.
+        m_broker->agent.complete(m_broker->agent.claim(u"patch"_s),
+                                 {{u"version_before"_s, u"2"_s}, {u"version_after"_s, u"3"_s}});
+        m_broker->approve(id);
+        QCOMPARE(claimedBases().at(0)[u"version"].toString(), u"1"_s);
+    }
+
     void keysThatAnEarlierRequestRewroteGetTheirOwnBase()
     {
         const QString earlier = submit({u"K"_s});

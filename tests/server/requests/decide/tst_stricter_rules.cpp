@@ -64,6 +64,21 @@ private Q_SLOTS:
         QCOMPARE(m_broker->vote(corrected.value(u"id").toString()).status, 200);
     }
 
+    void enteredValueDoesNotBypassANewNeedForApproval()
+    {
+        changeDefaultWorkflow("min_approvers = 0");
+        const QJsonObject ask{{u"ask"_s, QJsonObject{{u"email"_s, u"colleague@example.org"_s}}}};
+        const QString id = m_broker->submitId(
+            SetBroker::patchOf(u"app/db"_s, {}, {{u"key_values"_s, QJsonObject{{u"K"_s, ask}}}}));
+        changeDefaultWorkflow("min_approvers = 1");
+        QCOMPARE(
+            m_broker
+                ->act(u"values"_s, id, colleague, {{u"key_name"_s, u"K"_s}, {u"value"_s, u"new"_s}})
+                .error(),
+            u"wrong_state"_s);
+        QCOMPARE(m_broker->statusOf(id), u"pending"_s);
+    }
+
     void onlyAddedRequirementsBlockAVote()
     {
         const QByteArray reset =
