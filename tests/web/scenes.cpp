@@ -458,9 +458,7 @@ void readEveryConfirmation(Visitor &person, WebFixture &fixture, const Visit &vi
                "(SELECT id FROM roles WHERE name = 'approver')");
     broker.sql("UPDATE access_requests SET emergency_role_name = 'approver', emergency_role_id = "
                "(SELECT id FROM roles WHERE name = 'approver'), max_access_seconds = 14400, "
-               "access_seconds = CASE type WHEN 'read' THEN 14400 END WHERE status = 'pending'; "
-               "UPDATE workflow_definitions SET max_access_seconds = 14400, emergency_role_id = "
-               "(SELECT id FROM roles WHERE name = 'approver') WHERE min_approvers > 0");
+               "access_seconds = CASE type WHEN 'read' THEN 14400 END WHERE status = 'pending'");
     const auto read = [&](const QString &button, const QStringList &texts, const QString &name) {
         person.press(button);
         person.see(u"Cancel"_s);
