@@ -76,14 +76,12 @@ void TestWorkflowEffects::workflowInUseCannotBeDisabledOrDeleted()
 
 void TestWorkflowEffects::relaxedWorkflowDoesNotAffectOpenRequests()
 {
-    const auto submitNeeding = [&](int approvals) {
-        QJsonObject standard = m_workflows->read(standardId);
-        standard.insert(u"min_approvers"_s, approvals);
-        m_workflows->put(standard);
-        return m_fixture->submitPatch();
-    };
-    const QString before = submitNeeding(2);
-    const QString after = submitNeeding(1);
+    m_fixture->setWorkflow("min_approvers = 2");
+    const QString before = m_fixture->submitPatch();
+    QJsonObject standard = m_workflows->read(standardId);
+    standard.insert(u"min_approvers"_s, 1);
+    QCOMPARE(m_workflows->put(standard).status, 204);
+    const QString after = m_fixture->submitPatch();
     m_fixture->approve(before);
     m_fixture->approve(after);
     QCOMPARE(m_fixture->statusOf(before), u"pending"_s);
