@@ -1024,7 +1024,7 @@ BEGIN
                                                       'version_created_at', sb_us(o.previous_version_created_at),
                                                       'seen_at', sb_us(o.previous_seen_at))) AS facts
             FROM outside o
-            WHERE o.written_at > submitted.at AND (latest.replaces IS NOT TRUE OR o.previous_seen_at >= latest.finished_at)
+            WHERE o.written_at > submitted.at AND (latest.replaces IS NOT TRUE OR coalesce(o.previous_seen_at, o.written_at) >= latest.finished_at)
             ORDER BY o.seen_at LIMIT 1) AS change ON true
         WHERE latest.is_later AND latest.finished_at > shown OR change.facts IS NOT NULL);
 END $$;

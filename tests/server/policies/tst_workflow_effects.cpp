@@ -76,7 +76,7 @@ void TestWorkflowEffects::workflowInUseCannotBeDisabledOrDeleted()
 
 void TestWorkflowEffects::relaxedWorkflowDoesNotAffectOpenRequests()
 {
-    m_fixture->setWorkflow("min_approvers = 2");
+    m_fixture->sql("UPDATE workflow_definitions SET min_approvers = 2");
     const QString before = m_fixture->submitPatch();
     QJsonObject standard = m_workflows->read(standardId);
     standard.insert(u"min_approvers"_s, 1);
