@@ -90,6 +90,9 @@ export function readEnv(text) {
   const unread = [];
   const wrapped = [];
   let previous = '';
+  // If only some lines end in a carriage return, it may belong to a value.
+  const [returns, feeds] = [text.split('\r').length, text.split('\n').length];
+  const hasMixedLineEndings = returns > 1 && feeds > 1 && returns !== feeds;
   let rest = text.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n');
   for (let number = 1; rest;) {
     let length = rest.split('\n', 1)[0].length;
@@ -101,6 +104,9 @@ export function readEnv(text) {
       wrapped.push(number);
     } else if (start && !isBareBase64(rest.slice(0, length).trim())) {
       const read = valueAt(rest.slice(start[0].length));
+      if (hasMixedLineEndings && rest.slice(start[0].length, start[0].length + read.length).includes('\n')) {
+        read.fault ??= 'The file mixes line endings, so the ones in this value are unclear.';
+      }
       keys.set(start[1], read.fault ? {key: start[1], fault: `Line ${number}: ${read.fault} Enter the value manually.`}
         : {key: start[1], value: read.value, isImported: true});
       length = start[0].length + read.length;

@@ -114,10 +114,21 @@ bool isQuoteOfLaterLine(std::string_view inner, std::string_view behind, char qu
     return behind.front() != '#' || (trimmed(inner).ends_with('=') && behind.contains(quote));
 }
 
+/// True if some lines end in a carriage return and others don't. Decoding removes them all, but
+/// in such a file, some may belong to a value.
+bool hasMixedLineEndings(std::string_view bytes)
+{
+    const auto returns = std::ranges::count(bytes, '\r');
+    const auto feeds = std::ranges::count(bytes, '\n');
+    return returns > 0 && feeds > 0 && returns != feeds;
+}
+
 class EnvReader
 {
 public:
-    explicit EnvReader(std::string_view text) : m_text(text) {}
+    EnvReader(std::string_view text, bool hasMixedLineEndings)
+        : m_text(text), m_hasMixedLineEndings(hasMixedLineEndings)
+    {}
 
     EnvText read()
     {
@@ -245,6 +256,10 @@ private:
             skipTo(std::min(end + 1, m_text.size()));
         if (!behind.empty() && behind.front() != '#')
             return refuse(key, u"There is text after the closing quote."_s);
+        if (m_hasMixedLineEndings && inner.contains('\n'))
+            return refuse(key,
+                          u"The file mixes line endings, so the ones in this value are unclear."_s,
+                          u"Enter the value manually."_s);
         if (quote == '"' && inner.contains('$'))
             return refuseDollar(key, inner);
         auto value = unescaped(inner, quote);
@@ -278,6 +293,7 @@ private:
     }
 
     std::string_view m_text;
+    bool m_hasMixedLineEndings;
     std::size_t m_at = 0;
     /// Number of the line being parsed, and of the line at m_at.
     int m_line = 1;
@@ -293,7 +309,7 @@ EnvText envTextFrom(std::string_view text)
         codec::fileTextFrom(QByteArrayView(text.data(), static_cast<qsizetype>(text.size())));
     if (!read)
         return {.problems = {read.error().message}};
-    return EnvReader(read->utf8.view()).read();
+    return EnvReader(read->utf8.view(), hasMixedLineEndings(text)).read();
 }
 
 } // namespace sb::client
