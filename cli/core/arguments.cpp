@@ -218,6 +218,9 @@ Result<void> checkIds(const Invocation &invocation, const Command &command)
     if (invocation.positionals.contains(request) &&
         (isEmpty(invocation.argument(request)) || std::ranges::any_of(invocation.further, isEmpty)))
         return wrong(u"The <request> argument is empty. Specify a request ID."_s);
+    if (const QString either = u"name-or-id"_s;
+        invocation.positionals.contains(either) && isEmpty(invocation.argument(either)))
+        return wrong(u"The <name-or-id> argument is empty. Specify a secret or a request ID."_s);
     for (const Option &option : command.options) {
         const bool takesId = option.valueName == "REQUEST"_L1 || option.valueName == "ID"_L1;
         if (takesId && std::ranges::any_of(invocation.options.value(option.name), isEmpty))

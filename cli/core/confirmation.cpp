@@ -29,7 +29,9 @@ bool isAccepted(const Invocation &given, const Confirmation &confirmation)
     if (asks)
         return askYesNo(confirmation.question, Usual::No);
     if (confirmation.concern == Concern::LikelyMistake && !given.has(confirmOption))
-        stop(u"%1 If this is intended, add %2."_s.arg(confirmation.outcome, confirmOption),
+        stop(confirmation.advice.isEmpty()
+                 ? u"%1 If this is intended, add %2."_s.arg(confirmation.outcome, confirmOption)
+                 : confirmation.outcome + u' ' + confirmation.advice,
              confirmation.exitCode);
     return true;
 }

@@ -32,6 +32,8 @@ struct Confirmation
     QString question = {};
     /// What to tell the user if the command doesn't go ahead.
     QString outcome = QStringLiteral("Nothing was changed.");
+    /// How a script's author can go ahead. Empty means by adding --yes.
+    QString advice = {};
     /// The exit code if there is a likely mistake and nobody to ask.
     int exitCode = exit_codes::conflict;
 };

@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 client::ApiResult<api::RequestPreview> tryPreview(Session &session, const api::RequestDraft &draft,
-                                                  const QDeadlineTimer &end)
+                                                  const QDeadlineTimer &end, bool needsCurrentState)
 {
     // Check this only once, because a set needs up to 50 previews.
     static const bool mayPreview = mayList(contract::routes::secrets, [&] {
@@ -28,7 +28,8 @@ client::ApiResult<api::RequestPreview> tryPreview(Session &session, const api::R
         if (!preview)
             return preview;
         const api::KeyChanges &changes = preview->keyChanges;
-        const bool isSettled = changes.knownAt && keyDoubts(changes).isEmpty() &&
+        const bool isSettled = !needsCurrentState && changes.knownAt &&
+                               keyDoubts(changes).isEmpty() &&
                                !preview->warnings.contains("malformed_json"_L1) &&
                                !preview->warnings.contains("replaces_whole_secret"_L1);
         if (isSettled || !changes.isRefreshing || !pausesForKeys(end))
@@ -162,9 +163,9 @@ api::RequestDraft previewDraftOf(const client::RequestDraft &draft, api::Request
 }
 
 api::RequestPreview fetchPreview(Session &session, const api::RequestDraft &draft,
-                                 const QDeadlineTimer &end)
+                                 const QDeadlineTimer &end, bool needsCurrentState)
 {
-    const auto preview = tryPreview(session, draft, end);
+    const auto preview = tryPreview(session, draft, end, needsCurrentState);
     if (preview)
         return *preview;
     // Without the preview, a change could have a misspelled key, or send a locked secret's value

@@ -61,8 +61,10 @@ void printIndented(const QStringList &lines);
 
 /// Fetches a preview of the request. Returns an empty one if the server refuses it, as it does if
 /// the caller may not list the secret. For a change, a transient failure ends the command. Waits
-/// until `end` for an agent to report the secret's keys, if that could add or remove a warning.
+/// until `end` for an agent to report the secret's keys, if that could add or remove a warning, or
+/// if `needsCurrentState` is true.
 [[nodiscard]] api::RequestPreview fetchPreview(Session &session, const api::RequestDraft &draft,
-                                               const QDeadlineTimer &end);
+                                               const QDeadlineTimer &end,
+                                               bool needsCurrentState = false);
 
 } // namespace sb::cli

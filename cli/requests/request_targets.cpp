@@ -207,7 +207,7 @@ void confirmTargets(Session &session, const Invocation &given, RequestTargets &t
             break;
         const api::RequestPreview preview = fetchPreview(
             session, previewDraftOf(target.draft, type, keys, given.options.value(u"--remove"_s)),
-            end);
+            end, !target.importedKeys.isEmpty());
         // Check this even with --yes, because the user would still be prompted for the reason and
         // values.
         if (isForPerson)

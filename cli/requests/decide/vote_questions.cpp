@@ -41,6 +41,19 @@ bool hasDangerousWarning(const AccessRequest &request)
     return false;
 }
 
+/// Replaces the usual advice to add --yes, which would make such a request fail.
+QString adviceFor(const std::vector<AccessRequest> &shown)
+{
+    const auto overwrites = [](const AccessRequest &request) {
+        return std::ranges::any_of(
+            QStringList{u"newer_change"_s, u"changed_in_store"_s, u"newer_value_in_set"_s},
+            [&](const QString &code) { return request.warnings.contains(code); });
+    };
+    return std::ranges::any_of(shown, overwrites)
+               ? u"To overwrite a newer value, approve it at a terminal, in the browser or in the console. With --yes, the request fails instead."_s
+               : QString();
+}
+
 bool confirmNewConcern(const Invocation &given, const AccessRequest &request, const QString &noun,
                        const QStringList &seen)
 {
@@ -56,7 +69,8 @@ bool confirmNewConcern(const Invocation &given, const AccessRequest &request, co
     return isAccepted(given, {.concern = concern,
                               .lines = markedLines(lines),
                               .question = anywayQuestion(request),
-                              .outcome = noVoteText});
+                              .outcome = noVoteText,
+                              .advice = adviceFor({request})});
 }
 
 /// Shows the members with comments that the user hasn't seen, and asks whether to continue. Returns
@@ -185,8 +199,10 @@ void confirmApprovals(const Invocation &given, const std::vector<AccessRequest> 
     Concern concern = Concern::None;
     for (const AccessRequest &request : shown)
         concern = std::max(concern, concernOf(request));
-    confirm(given,
-            {.concern = concern, .question = u"Approve them anyway?"_s, .outcome = noVoteText});
+    confirm(given, {.concern = concern,
+                    .question = u"Approve them anyway?"_s,
+                    .outcome = noVoteText,
+                    .advice = adviceFor(shown)});
 }
 
 std::vector<AccessRequest> otherMembers(const VisibleSet &set,
@@ -256,7 +272,8 @@ void confirmDespiteWarnings(const Session &session, const Invocation &given,
     confirm(given, {.concern = concern,
                     .lines = {markedLines(lines).join(u'\n')},
                     .question = anywayQuestion(request),
-                    .outcome = noVoteText});
+                    .outcome = noVoteText,
+                    .advice = adviceFor({request})});
 }
 
 QString newConcernIn(const AccessRequest &current, const AccessRequest &seen)

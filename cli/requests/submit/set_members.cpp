@@ -77,7 +77,8 @@ std::vector<UndoableMember> undoableMembersOf(Session &session, const VisibleSet
             continue;
         }
         if (member.undo && !repeatsUndos) {
-            skip(member, u"It has already been undone."_s);
+            skipped.lines.append(terminalSafe(
+                u"Can't undo %1: It has already been undone."_s.arg(member.shownName())));
             continue;
         }
         auto preview = session.tryCall(session.requests().previewUndo, member.id);

@@ -502,8 +502,9 @@ private Q_SLOTS:
         m_site->run("admin", u"approve "_s + ids[0]);
         carryOut("developer", m_site->change(names[0]));
         const QString heading = u"%1, which is also in this set"_s.arg(names[0]);
-        VERIFY_MATCH(m_site->tryRun("approver", u"approve "_s + ids[1]).ending(),
-                     u"(?s)^6 .*%1:\n +Warning: .*overwrite"_s.arg(heading));
+        VERIFY_MATCH(
+            m_site->tryRun("approver", u"approve "_s + ids[1]).ending(),
+            u"(?s)^6 .*%1:\n +Warning: .*overwrite.*With --yes, the request fails"_s.arg(heading));
         const auto terminal = m_site->open("approver", u"approve "_s + ids[1]);
         VERIFY_SHOWS(terminal, heading, u"overwrite"_s, u"[y/N]"_s);
         QCOMPARE(m_site->states(ids), u"voted pending"_s);
@@ -613,7 +614,7 @@ private Q_SLOTS:
         carryOut("developer", submit("developer", u"request undo --only "_s + ids[0]));
         VERIFY_MATCH(
             m_site->tryRun("developer", u"request undo --anyway --reason x "_s + ids[1]).ending(),
-            u"(?s)^6 .*already been undone"_s);
+            u"(?s)^0 .*already been undone"_s);
         QCOMPARE(m_site->tryRun("developer", u"request undo --set --only "_s + ids[1]).exitCode, 2);
     }
 };
