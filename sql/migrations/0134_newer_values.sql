@@ -62,7 +62,8 @@ BEGIN
         WITH writes AS MATERIALIZED (
             SELECT n.* FROM unnest(same) AS one (id) CROSS JOIN LATERAL (
                 SELECT id, requester_id, created_at, kept_since, finished_at, target_keys, status = 'executed' AS is_certain,
-                       sb_writes_whole_secret(target_provider_type, target_provider_config, target_keys, types_with_value_key) AS has_all_keys
+                       restores_secret
+                       OR sb_writes_whole_secret(target_provider_type, target_provider_config, target_keys, types_with_value_key) AS has_all_keys
                 FROM access_requests
                 WHERE secret_id = one.id AND (status = 'executed' OR outcome = 'unknown') AND finished_at > oldest AND type = 'patch'
                 OFFSET 0) AS n
@@ -101,3 +102,31 @@ COMMENT ON FUNCTION sb_newer_values IS
 `same` is sb_same_secrets for its secret. Each key has one or both of these:
 - `write`: the later request that wrote the value.
 - `outside`: the secret was changed in the store after the submission. Only an agent can tell whether that changed this key.';
+
+CREATE OR REPLACE FUNCTION sb_agents_for(store uuid, provider text, wanted text, in_detail boolean) RETURNS jsonb
+    LANGUAGE plpgsql STABLE
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$ DECLARE
+    live jsonb;
+BEGIN
+    -- A request that is older than the only store will be assigned to it.
+    IF store IS NULL AND wanted IS NULL THEN
+        SELECT (array_agg(s.id))[1] INTO store FROM stores s WHERE s.provider_type = provider AND NOT s.is_forgotten HAVING count(*) = 1;
+    END IF;
+    IF NOT in_detail THEN
+        PERFORM FROM sb_agents_at(store, provider) WHERE is_online LIMIT 1;
+        IF FOUND THEN
+            RETURN '{"live": true}';
+        END IF;
+    END IF;
+    SELECT jsonb_build_object('live', true, 'generate', bool_or(abilities ? 'generate'), 'remove', bool_or(abilities ? 'remove'),
+                              'undo', bool_or(abilities ? 'undo'), 'any_names', bool_or(abilities ? 'any_names'),
+                              'delete', bool_or(abilities ? 'delete'), 'delete any_names', bool_or(abilities ?& '{delete,any_names}'),
+                              'trouble', CASE WHEN count(trouble) = count(*) THEN max(trouble) END)
+    INTO live FROM sb_agents_of(store, provider, wanted) WHERE is_online HAVING count(*) > 0;
+    IF live IS NOT NULL THEN
+        RETURN live;
+    END IF;
+    RETURN jsonb_build_object('unserved', EXISTS (SELECT FROM agents WHERE status <> 'revoked')
+                                          AND NOT EXISTS (SELECT FROM sb_agents_of(store, provider, wanted)));
+END $$;

@@ -459,6 +459,13 @@ private Q_SLOTS:
         QVERIFY(warningsOf(misspelt.id).contains(code));
     }
 
+    void requestThatIsOlderThanTheOnlyStoreHasNoWarning()
+    {
+        const QUuid older = submit(JobFixture::aRead()).value().id;
+        started(u"eu"_s);
+        QVERIFY(!warningsOf(older).contains(u"no_agent_for_store"_s));
+    }
+
     void olderRequestIsAssignedToStoreBeforeNewerChangeRuns()
     {
         const QUuid older = submit(JobFixture::aPatch()).value().id;
