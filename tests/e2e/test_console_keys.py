@@ -18,7 +18,7 @@ CONFIGURATION = """
 projects:
   - name: shop
     environments:
-      - {name: dev, type: dev}
+      - {name: dev, type: dev, targets: [{provider_type: file, secret_ref_prefix: shop/dev/}]}
       - name: prod
         type: prod
         targets: [{provider_type: file, secret_ref_prefix: shop/prod/}]

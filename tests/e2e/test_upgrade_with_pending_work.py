@@ -173,6 +173,8 @@ class UpgradeWithPendingWork(DatabaseTest):
         os.makedirs(f"{self.folder}/secrets")
         with open(f"{self.folder}/secrets/removal.json", "w", encoding="utf-8") as file:
             json.dump({"OLD": "goes", "OTHER": "stays"}, file)
+        # A file's change time can't be set, and would otherwise count as a change after the submission.
+        self.sql(f"UPDATE access_requests SET created_at = now() WHERE id = '{facts['removal']}'")
         mails = self.upgrade()
         self.assertRegex(mails, r"developer@example.org: .* commented on your request to change file:pending")
         self.assertRegex(mails, r"approver@example.org: .*withdrawn.* was withdrawn")
@@ -209,7 +211,7 @@ class UpgradeWithPendingWork(DatabaseTest):
         facts = json.loads(released_file("0.3.0.json")) | {"access": str(uuid.uuid4()), "found": str(uuid.uuid4())}
         self.restore("0.3.0.sql")
         self.sql(f"""
-            UPDATE access_requests SET target_provider_type = 'vault', target_secret_ref = 'undone', effective_ref = 'undone'
+            UPDATE access_requests SET target_provider_type = 'vault', target_secret_ref = 'undone', effective_ref = 'undone', created_at = now()
             WHERE id = '{facts['pending']}';
             INSERT INTO access_requests
             SELECT (jsonb_populate_record(r, '{{"id": "{facts['access']}", "type": "read", "job_id": null, "generated_values": {{}},

@@ -77,10 +77,10 @@ class Race:
         return [vote[1:] for vote in sorted(votes, key=lambda vote: -vote[0])]
 
     def change(self, ref, **more):
-        """Returns the call that submits a member. Its reason ends with its new value."""
+        """Returns the call that submits a member. Its reason and its new value end with the same label."""
         label = f"{ref} #{next(self.labels)}"
         return "paul", "POST /requests", {"target_provider_type": "file", "target_secret_ref": ref, "justification": f"set {label}",
-                                          "key_values": {"K": label}, **self.schedule, **more}
+                                          "key_values": {"K": f"value {label}"}, **self.schedule, **more}
 
     def ask(self, person, route, body=None):
         return self.scene.ask(person, route, body, next(self.servers))
@@ -206,7 +206,7 @@ class Race:
         early = self.gate.rows("SELECT * FROM early_jobs")
         self.check(not early, f"No member ever has a job unless all do, and all are approved. One commit had: {early}")
         for member in members:
-            value = member["label"].removeprefix("set ") if member["status"] == "executed" else "old"
+            value = member["label"].replace("set", "value", 1) if member["status"] == "executed" else "old"
             self.check(self.scene.value(member["ref"]) == value, f"{member['ref']} holds “{value}”.")
         endings = {{"reject": "rejected", "cancel": "cancelled", "expire": "expired"}[stop] for stop in self.possible_stops}
         self.check(statuses <= endings | {"executed"}, "Only a rejection, a withdrawal or expiry keeps a member from being written.")

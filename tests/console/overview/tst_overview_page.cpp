@@ -111,7 +111,7 @@ private Q_SLOTS:
         console::Page *page = overviewOf(fixture, u"admin"_s);
         QCOMPARE(lackIn(sectionIn(page, u"attention"_s),
                         {u"analytics/prod/ looks like production"_s,
-                         u"Another rule overrides “production”"_s, u"6 secrets are overdue"_s,
+                         u"Rule “crm/prod” needs attention"_s, u"6 secrets are overdue"_s,
                          u"Most overdue: crm/prod/database"_s,
                          u"No one is notified about production requests"_s,
                          u"4 requests are waiting for you"_s}),
@@ -226,7 +226,8 @@ private Q_SLOTS:
                          lines.contains(u"You do not have permission to check"_s),
                      qPrintable(permission + lines));
             QCOMPARE(lines.contains(u"overdue"_s), permission == "secret.list"_L1);
-            QCOMPARE(lines.contains(u"Another rule"_s), permission == "policy.edit"_L1);
+            QCOMPARE(lines.contains(u"“crm/prod” needs attention"_s),
+                     permission == "policy.edit"_L1);
             QCOMPARE(sectionIn(page, u"stores"_s)
                          .contains(u"You do not have permission to view stores."_s),
                      permission != "agent.list"_L1);

@@ -127,7 +127,7 @@ class ForeignResponses(GatewayTest):
         self.assertEqual(Path(self.file).read_bytes(), b"A=one\nC=three\n")
         request = self.ready_read()
         self.gateway.spoil_one(Call(CONSUME, 2), BLOCKED)
-        first, second = self.attempt(f"reveal {request}"), self.attempt(f"reveal {request}")
+        first, second = self.attempt(f"reveal {request}"), self.attempt(f"reveal {request} --yes")
         self.check(first, 7, "not received: B, C.")
         self.check(second, 0, "already revealed: A.")
         self.assertEqual(first.stdout + second.stdout, LINES)

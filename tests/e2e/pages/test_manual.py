@@ -239,7 +239,8 @@ class Manual(TrialTest):
         commands = "".join(block for heading in ("Roles", "Projects and environments", "Scopes", "Policies and workflows",
                                                  "No approval for development")
                            for block in blocks_of("access", heading))
-        self.type(commands)
+        # At a terminal, the reader confirms the weaker rule.
+        self.type(commands.replace("policy create development", "policy create development --yes"))
         for secret, status in (("dev/db", "approved"), ("prod/db", "pending"), ("other/db", "pending")):
             self.assertEqual(self.ask(secret, "--kv-mount kv --justification x", "vault")["status"], status, secret)
         # The agent of a trial serves files.

@@ -14,7 +14,7 @@ class Protections(DailyUse):
             part()
 
     def protect(self, folder):
-        return self.type(f"sbctl protect {folder} --approver ben@example.org --production --yes")
+        return self.type(f"sbctl protect {folder} --approver ben@example.org --production --weaken --yes")
 
     def grants_of_ben(self):
         return self.sbctl_json("ada", "grant", "list", "--user", "ben@example.org")

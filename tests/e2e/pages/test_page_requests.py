@@ -2,6 +2,7 @@
 """Types the recipes of docs/requests.md and its reference, and the last one of docs/approving.md, and checks what they claim."""
 
 import base64
+import subprocess
 import unittest
 
 from daily_use import VALUE, DailyUse, entering
@@ -45,6 +46,9 @@ class Requests(DailyUse):
 
         waiting = self.change("shop/cache", "--generate", "A")
         self.order_vault("eu", "delete-metadata", "kv/data/shop/cache")
+        # Right after its own write, an agent takes a missing secret for a replica that's behind, and waits.
+        subprocess.run(["psql", "-Xq", self.database_url, "-c", "UPDATE access_requests SET finished_at = finished_at - interval '3 minutes' "
+                        "WHERE effective_ref = 'shop/cache'"], check=True)
         self.sbctl("ben", "approve", waiting)
         self.type(f"sbctl request watch {waiting}", "dora", exit_code=1)
         self.assertIn("shop/cache", self.type("sbctl secrets --status missing"))

@@ -345,7 +345,8 @@ void TestRevokedWhileWaiting::addFollowUps()
             m_fixture->submitPatch(),
             "UPDATE access_requests SET emergency_role_id = (SELECT "
             "id FROM roles WHERE name = 'admin') WHERE id = $id; UPDATE workflow_definitions SET "
-            "emergency_role_id = (SELECT id FROM roles WHERE name = 'admin') WHERE is_default"));
+            "emergency_role_id = (SELECT id FROM roles WHERE name = 'admin') WHERE min_approvers > "
+            "0"));
     add("POST", "/api/v1/requests/{id}/review",
         prepared(
             m_fixture->submitPatch(),

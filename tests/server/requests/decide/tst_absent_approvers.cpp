@@ -483,7 +483,7 @@ private Q_SLOTS:
     void eachApproverGetsOneReminderForAllWaitingRequests()
     {
         m_fixture->sql(
-            R"(UPDATE workflow_definitions SET remind_after_seconds = 3600, further_groups =
+            R"(UPDATE workflow_definitions SET remind_after_seconds = 3600, max_access_seconds = 5400, further_groups =
             (SELECT jsonb_build_array(jsonb_build_object('role_id', id, 'role_name', name, 'min_approvers', 1)) FROM roles WHERE name = 'security'))");
         const QString first = m_fixture->submitPatch();
         const QString second = m_fixture->submitRead();
