@@ -35,13 +35,17 @@ $$;
 -- If an agent is online, `live` is true. With `in_detail`, further members say which abilities at least one online agent has. `trouble`
 -- is then set if every online agent reports trouble with the store.
 -- If no agent is online, `unserved` says whether agents exist, but none for this request.
--- Last changed in 0121_deletes_and_restores.sql.
+-- Last changed in 0134_newer_values.sql.
 CREATE FUNCTION sb_agents_for(store uuid, provider text, wanted text, in_detail boolean) RETURNS jsonb
     LANGUAGE plpgsql STABLE
     SET plan_cache_mode TO 'force_generic_plan'
     AS $$ DECLARE
     live jsonb;
 BEGIN
+    -- A request that is older than the only store will be assigned to it.
+    IF store IS NULL AND wanted IS NULL THEN
+        SELECT (array_agg(s.id))[1] INTO store FROM stores s WHERE s.provider_type = provider AND NOT s.is_forgotten HAVING count(*) = 1;
+    END IF;
     IF NOT in_detail THEN
         PERFORM FROM sb_agents_at(store, provider) WHERE is_online LIMIT 1;
         IF FOUND THEN
@@ -994,7 +998,8 @@ BEGIN
         WITH writes AS MATERIALIZED (
             SELECT n.* FROM unnest(same) AS one (id) CROSS JOIN LATERAL (
                 SELECT id, requester_id, created_at, kept_since, finished_at, target_keys, status = 'executed' AS is_certain,
-                       sb_writes_whole_secret(target_provider_type, target_provider_config, target_keys, types_with_value_key) AS has_all_keys
+                       restores_secret
+                       OR sb_writes_whole_secret(target_provider_type, target_provider_config, target_keys, types_with_value_key) AS has_all_keys
                 FROM access_requests
                 WHERE secret_id = one.id AND (status = 'executed' OR outcome = 'unknown') AND finished_at > oldest AND type = 'patch'
                 OFFSET 0) AS n
