@@ -44,8 +44,7 @@ public:
     {
         if (!m_base.version.isEmpty() && isBase(now.shownVersion, now.times))
             return true;
-        // After a rollback, a version's time doesn't say when it became current.
-        if (now.times.createdAt && now.times.createdAt < m_base.versionCreatedAt)
+        if (isRolledBack(now))
             return false;
         const auto writtenAt = writeTimeOf(now);
         return m_base.submittedAt &&
@@ -54,7 +53,7 @@ public:
 
     [[nodiscard]] Earlier find(const StoredSecret &now) const
     {
-        if (m_base.submittedAt && m_store.hasNumberedVersions) {
+        if (m_base.submittedAt && m_store.hasNumberedVersions && !isRolledBack(now)) {
             if (auto found = findByTime(now.shownVersion.toLongLong()); !found || *found)
                 return found;
         }
@@ -69,6 +68,12 @@ public:
     }
 
 private:
+    /// After a rollback, a version's time doesn't say when it became current.
+    [[nodiscard]] bool isRolledBack(const StoredSecret &now) const
+    {
+        return now.times.createdAt && now.times.createdAt < m_base.versionCreatedAt;
+    }
+
     [[nodiscard]] bool isBase(const QString &version, const VersionTimes &times) const
     {
         return version == m_base.version &&
