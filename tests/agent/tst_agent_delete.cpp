@@ -301,7 +301,11 @@ private Q_SLOTS:
         QCOMPARE(restored.versionAfter, scene.version);
         QCOMPARE(restored.versionBefore + restored.note, u""_s);
         QCOMPARE(restored.secretBefore, absent);
-        QCOMPARE(restored.secret, deleted.secretBefore);
+        // Restoring a file renames it, which updates its change time.
+        QJsonObject expected = deleted.secretBefore;
+        if (type == "file"_L1)
+            expected.insert(u"updated_at_source"_s, restored.secret[u"updated_at_source"]);
+        QCOMPARE(restored.secret, expected);
         QCOMPARE(scene.changes.load(), type == "file"_L1 ? 0 : 2);
     }
 

@@ -18,6 +18,13 @@ using namespace sb::test;
 
 namespace {
 
+/// Removes the time that files and Kubernetes report instead of a version's creation time.
+QJsonObject withoutChangeTime(QJsonObject state)
+{
+    state.remove(u"updated_at_source");
+    return state;
+}
+
 const QString shopDb = u"shop/db"_s;
 const QString versionTime = u"version_created_at"_s;
 const QJsonObject absent{{u"exists"_s, false}};
@@ -209,24 +216,27 @@ private Q_SLOTS:
         const QJsonObject first = m_stores->listedState(type, {u"A"_s, u"B"_s});
         const JobEnd inspected = m_stores->inspect(type);
         QCOMPARE(inspected.status, u"succeeded"_s);
-        QCOMPARE(inspected.secret, first);
+        QCOMPARE(withoutChangeTime(inspected.secret), first);
         QCOMPARE(m_stores->plane.reports().size(), std::size_t(1));
-        QCOMPARE(m_stores->run(m_stores->plane.addRead(type, shopDb, {u"A"_s})).secret, first);
+        QCOMPARE(withoutChangeTime(
+                     m_stores->run(m_stores->plane.addRead(type, shopDb, {u"A"_s})).secret),
+                 first);
         const JobEnd misspelt = m_stores->run(m_stores->plane.addRead(type, shopDb, {u"a"_s}));
         QCOMPARE(misspelt.status, u"failed"_s);
-        QCOMPARE(misspelt.secret, first);
+        QCOMPARE(withoutChangeTime(misspelt.secret), first);
 
         const JobEnd added = m_stores->patch(type, u"C"_s);
-        QCOMPARE(added.secretBefore, first);
-        QCOMPARE(added.secret, m_stores->writtenState(type, {u"A"_s, u"B"_s, u"C"_s}));
+        QCOMPARE(withoutChangeTime(added.secretBefore), first);
+        QCOMPARE(withoutChangeTime(added.secret),
+                 m_stores->writtenState(type, {u"A"_s, u"B"_s, u"C"_s}));
         QCOMPARE(added.note, u"Added as new keys: “C”."_s);
         const QJsonObject second = m_stores->listedState(type, {u"A"_s, u"B"_s, u"C"_s});
         const JobEnd repeated = m_stores->patch(type, u"C"_s);
-        QCOMPARE(repeated.secretBefore, second);
-        QCOMPARE(repeated.secret, second);
+        QCOMPARE(withoutChangeTime(repeated.secretBefore), second);
+        QCOMPARE(withoutChangeTime(repeated.secret), second);
         const JobEnd removed = m_stores->change(type, u"A"_s, {{u"remove"_s, QJsonArray{u"A"_s}}});
-        QCOMPARE(removed.secretBefore, second);
-        QCOMPARE(removed.secret, m_stores->writtenState(type, {u"B"_s, u"C"_s}));
+        QCOMPARE(withoutChangeTime(removed.secretBefore), second);
+        QCOMPARE(withoutChangeTime(removed.secret), m_stores->writtenState(type, {u"B"_s, u"C"_s}));
         if (type != "vault"_L1 && type != "aws-sm"_L1)
             return;
         const QJsonObject third = m_stores->listedState(type, {u"B"_s, u"C"_s});
@@ -488,7 +498,7 @@ private Q_SLOTS:
     {
         for (const QByteArray &content : {"canary-of-content"_ba, R"({"\udc00":"x"})"_ba}) {
             m_stores->writeSecret(shopDb, content);
-            QCOMPARE(m_stores->inspect(u"file"_s).secret,
+            QCOMPARE(withoutChangeTime(m_stores->inspect(u"file"_s).secret),
                      (QJsonObject{{u"exists"_s, true},
                                   {u"version"_s, m_stores->listedVersion(u"file"_s)}}));
         }

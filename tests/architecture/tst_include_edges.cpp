@@ -26,7 +26,7 @@ const QMap<QString, QStringList> sharedEdges{
     {u"client"_s,
      {u"core"_s, u"model"_s, u"codec"_s, u"api"_s, u"contract"_s, u"crypto"_s, u"qr"_s,
       u"process"_s, u"outbound"_s}},
-    {u"lock"_s, {u"core"_s, u"codec"_s, u"api"_s, u"crypto"_s, u"client"_s}}};
+    {u"lock"_s, {u"core"_s, u"codec"_s, u"api"_s, u"checks"_s, u"crypto"_s, u"client"_s}}};
 
 /// The subjects of each program. A subject may include only itself and those before an earlier `<`.
 const QMap<QString, QString> subjectOrders{

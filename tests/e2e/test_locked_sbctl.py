@@ -93,7 +93,7 @@ class Life(LockedTest):
                 return json.load(file)["down"]
         self.assertEqual(site.sbctl("developer", "reveal", request["id"][:8], "--key", "A"), CANARY)
         self.assertTrue(key_on_disk())
-        self.assertEqual(site.sbctl("developer", "reveal", request["id"]), "B=b\n")
+        self.assertEqual(site.sbctl("developer", "reveal", request["id"], "--yes"), "B=b\n")
         self.assertFalse(key_on_disk())
         self.check(site.attempt("developer", f"reveal {request['id']}"), 6, "already been revealed")
         self.check_canary_is_unseen()
@@ -191,9 +191,9 @@ class Life(LockedTest):
                 sent = self.correction_of(person, earlier, f"--secret {after[1]} --kv-prefix={after[0]}")
                 self.assertEqual((sent["target_provider_config"].get("kvPrefix", ""), sent["target_secret_ref"]), after)
 
-    def test_original_scope_is_kept_in_correction_only_with_lock_and_same_name(self):
+    def test_original_store_is_kept_in_correction_only_with_lock_and_same_name(self):
         place = {"cluster_name": "eu", "environment": "test", "project_id": str(uuid.uuid4())}
-        for person, secret, kept in (("developer", "dev/db", place), ("developer", "dev/other", {}), ("admin", "dev/db", {})):
+        for person, secret, kept in (("developer", "dev/db", {"cluster_name": "eu"}), ("developer", "dev/other", {}), ("admin", "dev/db", {})):
             sent = self.correction_of(person, place | {"target_scope": place}, f"--secret {secret}")
             self.assertEqual({name: sent[name] for name in place if sent.get(name)}, kept)
 
@@ -695,7 +695,7 @@ class DishonestServer(LockedTest):
         self.check(site.at_terminal("developer", "reveal"), 1, "this machine does not have the request's signed order")
         site.proxy.lies["GET /requests"] = lambda _: [request | {"cluster_name": "other"}]
         self.check(site.at_terminal("developer", "reveal", ("Reveal the values now?", "\n")), 1, "Not locked: file dev/db.")
-        self.check(site.attempt("developer", f"reveal {request['id']}"), 0, "Not locked: file dev/db.")
+        self.check(site.attempt("developer", f"reveal {request['id']} --yes"), 0, "Not locked: file dev/db.")
 
     def undo(self, undone, more=""):
         """Files have no versions, so the proxy plays a server that takes an undo."""

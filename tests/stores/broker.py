@@ -1,5 +1,6 @@
 """Secret Broker with real programs, for tests with real secret stores."""
 
+import base64
 import contextlib
 import json
 import os
@@ -57,6 +58,9 @@ class Broker:
     def sbctl(self, role, *arguments, given=None, code=0):
         environment = home(f"{self.directory}/{role}", SB_SERVER=self.url, **self.client_settings)
         return sbctl("-o", "json", *arguments, env=environment, typed=given, code=code).stdout
+
+    def reveal(self, request, key):
+        return base64.b64decode(json.loads(self.sbctl("developer", "reveal", request, "--key", key))[key]).decode()
 
     def trust(self, issuer, *options):
         """Creates the service account of a pipeline, with a trust."""

@@ -39,7 +39,7 @@ class BesideAws(unittest.TestCase):
         self.assertEqual(self.aws.labels("shop/db"), labels)
         read = self.broker.approved("read", "aws-sm", "shop/db", "--key", "PASSWORD")
         self.executed(read)
-        self.assertIn("new", self.broker.sbctl("developer", "reveal", read, "--key", "PASSWORD"))
+        self.assertIn("new", self.broker.reveal(read, "PASSWORD"))
 
     def test_a_removed_key_is_restored_by_undo(self):
         self.aws.must("CreateSecret", Name="shop/undo", SecretString='{"PORT":5432,"OLD":"x"}')

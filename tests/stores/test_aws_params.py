@@ -45,7 +45,7 @@ class BesideParameterStore(unittest.TestCase):
         self.assertEqual((self.aws.value(name), self.attributes(name)), ("new", attributes))
         read = self.broker.approved("read", "aws-params", name, "--key", "value")
         self.executed(read)
-        self.assertIn("new", self.broker.sbctl("developer", "reveal", read, "--key", "value"))
+        self.assertIn("new", self.broker.reveal(read, "value"))
         self.assertEqual(self.executed(self.broker.approved("undo", change))["version_after"], "3")
         self.assertEqual((self.aws.value(name), self.attributes(name)), ("old", attributes))
 

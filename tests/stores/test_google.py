@@ -42,7 +42,7 @@ class BesideFake(unittest.TestCase):
         change = self.executed(self.broker.approved("patch", "gcp-sm", "db", "--remove", "OLD", "--value-stdin", "NEW", given="fresh"))
         self.assertEqual(self.google.newest("db"), (2, b'{"PORT":5432,"NEW":"fresh"}'))
         read = self.executed(self.broker.approved("read", "gcp-sm", "db", "--key", "NEW"))
-        self.assertIn("fresh", self.broker.sbctl("developer", "reveal", read, "--key", "NEW"))
+        self.assertIn("fresh", self.broker.reveal(read, "NEW"))
         self.executed(self.broker.approved("undo", change))
         self.assertEqual(self.google.newest("db"), (3, b'{"PORT":5432,"OLD":"x"}'))
 

@@ -92,7 +92,7 @@ class BesideKubernetes(unittest.TestCase):
         self.assertEqual(ended["version_after"], self.cluster.secret("shop/new")["metadata"]["resourceVersion"])
         read = self.broker.approved("read", "kubernetes", "shop/new", "--key", "K")
         self.ended(read, "executed")
-        self.assertIn("second", self.broker.sbctl("developer", "reveal", read, "--key", "K"))
+        self.assertIn("second", self.broker.reveal(read, "K"))
         discovery = json.loads(self.broker.sbctl("admin", "job", "discover", "kubernetes", "--cluster", "day"))["id"]
         wait_for(lambda: json.loads(self.broker.sbctl("admin", "job", "show", discovery))["status"] == "succeeded", "the discovery ends")
         self.assertIn("shop/new", self.broker.sbctl("admin", "secret", "list"))

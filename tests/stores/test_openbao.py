@@ -74,7 +74,7 @@ class BesideOpenBao(unittest.TestCase):
         self.assertEqual(self.bao.secret("app/db")[1], version)
         read = self.broker.approved("read", "vault", "app/db", "--key", "PASSWORD")
         self.executed(read)
-        self.assertIn("new", self.broker.sbctl("developer", "reveal", read, "--key", "PASSWORD"))
+        self.assertIn("new", self.broker.reveal(read, "PASSWORD"))
 
     def test_names_with_special_characters_work(self):
         for name in ("signs/no#1", "signs/100%", "signs/why?version=1", "signs/back\\slash"):
