@@ -258,7 +258,7 @@ private Q_SLOTS:
         test::settle(shop.session());
         QVERIFY(proxy.requests("PUT ").empty() && proxy.requests("DELETE ").empty());
         QCOMPARE(proxy.requests("POST /api/v1/dry-run").at(0).header("prefer"),
-                 "lint-once, no-findings"_ba);
+                 "lint-once, no-findings, update-protections"_ba);
 
         ConsoleFixture::click(
             ConsoleFixture::child<console::Banner>(form, u"problem"_s)->findChild<QPushButton *>());

@@ -52,7 +52,9 @@ private Q_SLOTS:
         QCOMPARE(test::sectionIn(m_form, u"changes"_s), QString());
         part<QComboBox>(u"max_access_seconds"_s)->setCurrentText(u"1 day"_s);
         const QString warning = ConsoleFixture::awaitPreview(m_form);
-        QCOMPARE(warning, u"Weaker: it allows longer access for reads."_s);
+        QCOMPARE(
+            warning,
+            u"Weaker: it allows longer access for reads.\nThis updates the settings of the protected folder “crm/prod”."_s);
         QCOMPARE(part<QPushButton>(u"send"_s)->text(), u"&Save weaker rule"_s);
         QVERIFY(test::cardIn(m_form).contains(u"shop/prod/  2 secrets, weaker"_s));
         QTest::keyClick(m_form->focusWidget(), Qt::Key_Up);
