@@ -104,8 +104,8 @@ export function readEnv(text) {
       wrapped.push(number);
     } else if (start && !isBareBase64(rest.slice(0, length).trim())) {
       const read = valueAt(rest.slice(start[0].length));
-      if (hasMixedLineEndings && rest.slice(start[0].length, start[0].length + read.length).includes('\n')) {
-        read.fault ??= 'The file mixes line endings, so the ones in this value are unclear.';
+      if (hasMixedLineEndings && !read.fault && rest.slice(start[0].length, start[0].length + read.length).includes('\n')) {
+        read.fault = 'The file mixes line endings, so the ones in this value are unclear.';
       }
       keys.set(start[1], read.fault ? {key: start[1], fault: `Line ${number}: ${read.fault} Enter the value manually.`}
         : {key: start[1], value: read.value, isImported: true});
