@@ -119,6 +119,19 @@ private:
     const std::stop_token &m_stop;
 };
 
+/// Returns those of `keys` that don't have their new value yet.
+QStringList changingKeys(const Bundle &held, const std::vector<NewValue> &values,
+                         const QStringList &keys)
+{
+    QStringList changing;
+    for (const NewValue &value : values) {
+        if (keys.contains(value.key) && !(value.asIn ? held.holdsAsIn(*value.asIn, value.key)
+                                                     : held.holds(value.key, value.bytes)))
+            changing.append(value.key);
+    }
+    return changing;
+}
+
 /// `keys` is empty if it's unknown which ones changed.
 core::Failure newerValueError(const ParsedJob &job, const Work &work, const StoredSecret &now,
                               const QStringList &keys)
@@ -149,13 +162,7 @@ Result<void> checkAgainstBases(const JobTools &tools, const ParsedJob &job, cons
         return explained(u"Could not read the secret."_s, held.error());
     QStringList newer;
     for (const api::BaseVersion &base : *job.payload.bases) {
-        std::vector<const NewValue *> changing;
-        for (const NewValue &value : values) {
-            if (base.keys.contains(value.key) &&
-                !(value.asIn ? held->holdsAsIn(*value.asIn, value.key)
-                             : held->holds(value.key, value.bytes)))
-                changing.push_back(&value);
-        }
+        const QStringList changing = changingKeys(*held, values, base.keys);
         const BaseLookup lookup(tools, work, api::factsOf(job.payload.providerType), base, stop);
         if (changing.empty() || lookup.isCurrent(now))
             continue;
@@ -166,9 +173,9 @@ Result<void> checkAgainstBases(const JobTools &tools, const ParsedJob &job, cons
         const auto before = earlier ? keysOf(*earlier) : std::nullopt;
         if (!before)
             return newerValueError(job, work, now, {});
-        for (const NewValue *value : changing) {
-            if (!held->holdsAsIn(*before, value->key))
-                newer.append(value->key);
+        for (const QString &key : changing) {
+            if (!held->holdsAsIn(*before, key))
+                newer.append(key);
         }
     }
     return newer.isEmpty() ? Result<void>() : newerValueError(job, work, now, newer);

@@ -345,6 +345,34 @@ Result<std::optional<JobResult>> patchOnce(const PatchJob &run, const StoredSecr
     return settled;
 }
 
+struct PatchAttempt
+{
+    bool isFirst = false;
+    /// Whether the secret has been deleted since the job began.
+    bool isDeleted = false;
+};
+
+/// Settles an earlier claim's write, or else tries to write. Returns nullopt to read and try again.
+Result<std::optional<JobResult>> attemptPatch(const PatchJob &run, const StoredSecret &before,
+                                              const std::optional<StoredSecret> &checked,
+                                              JobState &state, PatchAttempt attempt)
+{
+    // With numbered versions, check again each time, because a replica may not have had the
+    // earlier claim's write yet.
+    if (run.job.earlierWrite &&
+        (attempt.isFirst || api::factsOf(run.job.payload.providerType).hasNumberedVersions)) {
+        if (auto settled = settle(run, run.job.earlierWrite->version, before, state);
+            !settled || *settled)
+            return settled;
+    }
+    // If someone deleted the secret after the job began, wait instead of recreating it. Tools
+    // that replace a secret create it again right away, and would otherwise find a secret with
+    // only the patched keys in its place.
+    if (attempt.isDeleted)
+        return std::nullopt;
+    return patchOnce(run, before, checked ? &*checked : nullptr, state);
+}
+
 } // namespace
 
 Result<JobResult> patch(const JobTools &tools, const ParsedJob &job, JobState &state,
@@ -382,22 +410,9 @@ Result<JobResult> patch(const JobTools &tools, const ParsedJob &job, JobState &s
     const bool wasThere = before->exists;
     std::optional<StoredSecret> checked;
     for (int attempt = 1; attempt <= writeAttempts; ++attempt) {
-        // With numbered versions, check again each time, because a replica may not have had the
-        // earlier claim's write yet.
-        if (job.earlierWrite &&
-            (attempt == 1 || api::factsOf(job.payload.providerType).hasNumberedVersions)) {
-            auto settled = settle(run, job.earlierWrite->version, *before, state);
-            if (!settled)
-                return failure(settled);
-            if (*settled)
-                return withUndoNote(run, std::move(**settled));
-        }
-        // If someone deleted the secret after the job began, wait instead of recreating it. Tools
-        // that replace a secret create it again right away, and would otherwise find a secret with
-        // only the patched keys in its place.
         const bool isDeleted = wasThere && !before->exists;
-        auto written = isDeleted ? Result<std::optional<JobResult>>()
-                                 : patchOnce(run, *before, checked ? &*checked : nullptr, state);
+        auto written = attemptPatch(run, *before, checked, state,
+                                    {.isFirst = attempt == 1, .isDeleted = isDeleted});
         if (!written)
             return failure(written);
         if (*written)

@@ -181,6 +181,27 @@ void stopAtRefusedPath(const api::RequestPreview &preview)
         stop(terminalSafe(*text) + u" (invalid_target)"_s, exit_codes::refused);
 }
 
+namespace {
+
+QStringList mistakesOf(Session &session, const RequestTarget &target,
+                       const api::RequestPreview &preview, bool withKeys)
+{
+    return (withKeys ? target.shownMistakes : QStringList()) +
+           outdatedImportLines(session, target, preview);
+}
+
+/// In a script with --also, an invalid name doesn't stop the command here, so that the other
+/// secrets are still requested.
+void stopAtInvalidNames(Session &session, const RequestTargets &targets, bool isForPerson)
+{
+    if (!isForPerson && targets.size() > 1)
+        return;
+    for (const RequestTarget &target : targets)
+        stopAtInvalidName(session, target.draft);
+}
+
+} // namespace
+
 void confirmTargets(Session &session, const Invocation &given, RequestTargets &targets,
                     api::RequestType type, const QStringList &keys,
                     const std::function<void()> &enterValues)
@@ -193,13 +214,9 @@ void confirmTargets(Session &session, const Invocation &given, RequestTargets &t
     const bool checksKeys = asks || (isPatch && !given.has(confirmOption));
     const QDeadlineTimer end =
         checksKeys && !keys.isEmpty() ? QDeadlineTimer(maxWaitForKeys) : QDeadlineTimer();
-    // In a script with --also, don't stop at an invalid name here, so that the other secrets are
-    // still requested.
-    if (isForPerson || targets.size() == 1)
-        std::ranges::for_each(
-            targets, [&](const RequestTarget &each) { stopAtInvalidName(session, each.draft); });
+    stopAtInvalidNames(session, targets, isForPerson);
     QStringList lines;
-    Concern concern = Concern::Routine;
+    bool hasMistake = false;
     QString hint;
     bool needsReason = false;
     for (RequestTarget &target : targets) {
@@ -222,23 +239,18 @@ void confirmTargets(Session &session, const Invocation &given, RequestTargets &t
         }
         if (isPatch)
             target.shownMistakes = likelyMistakes(preview, target.draft);
-        if (checksKeys && !target.shownMistakes.isEmpty()) {
-            concern = Concern::LikelyMistake;
-            warnings += target.shownMistakes;
-            warnings.removeDuplicates();
-        }
-        if (const QStringList outdated = outdatedImportLines(session, target, preview);
-            !outdated.isEmpty()) {
-            concern = Concern::LikelyMistake;
-            warnings += outdated;
-        }
+        const QStringList found = mistakesOf(session, target, preview, checksKeys);
+        hasMistake |= !found.isEmpty();
+        warnings += found;
+        warnings.removeDuplicates();
         if (!warnings.isEmpty() && targets.size() > 1)
             lines.append(terminalSafe(target.name) + u':');
         lines += warnings;
-        hint = hint.isEmpty() ? preview.justificationHint : hint;
-        needsReason = needsReason || preview.requireJustification;
+        if (hint.isEmpty())
+            hint = preview.justificationHint;
+        needsReason |= preview.requireJustification;
     }
-    confirmWarnings(session, given, lines, concern);
+    confirmWarnings(session, given, lines, hasMistake ? Concern::LikelyMistake : Concern::Routine);
     if (enterValues)
         enterValues();
     askForReason(given, targets, hint, needsReason);

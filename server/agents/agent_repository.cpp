@@ -78,7 +78,9 @@ std::vector<QUuid> agents::forgetExpiredEnrollment(Transaction &tx, const QStrin
           AND last_seen_at IS NULL
         RETURNING id)"_s;
     std::vector<QUuid> ids;
-    for (const auto rows = tx.query(forget, {name}); const Row &row : rows)
+    const auto rows = tx.query(forget, {name});
+    ids.reserve(rows.size());
+    for (const Row &row : rows)
         ids.push_back(row.uuid("id"_L1));
     return ids;
 }
@@ -254,7 +256,9 @@ std::vector<QUuid> agents::markStale(Transaction &tx, int seconds)
         RETURNING id)"_s;
 
     std::vector<QUuid> ids;
-    for (const auto rows = tx.query(markStaleAgents, {seconds}); const Row &row : rows)
+    const auto rows = tx.query(markStaleAgents, {seconds});
+    ids.reserve(rows.size());
+    for (const Row &row : rows)
         ids.push_back(row.uuid("id"_L1));
     return ids;
 }

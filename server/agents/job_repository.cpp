@@ -536,7 +536,9 @@ std::vector<QUuid> jobs::listLapsed(Transaction &tx, int limit)
         SELECT id FROM sync_jobs WHERE status = 'claimed' AND claim_expires_at <= now()
         ORDER BY claim_expires_at LIMIT ?)"_s;
     std::vector<QUuid> ids;
-    for (const auto rows = tx.query(lapsedJobs, {limit}); const Row &row : rows)
+    const auto rows = tx.query(lapsedJobs, {limit});
+    ids.reserve(rows.size());
+    for (const Row &row : rows)
         ids.push_back(row.uuid("id"_L1));
     return ids;
 }

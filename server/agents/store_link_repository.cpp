@@ -178,7 +178,9 @@ std::vector<ServedStore> store_links::listServed(Transaction &tx, const QUuid &a
         WHERE agent_id = ? AND provider_type = ?)"_s;
 
     std::vector<ServedStore> served;
-    for (const auto rows = tx.query(listStores, {agentId, providerType}); const Row &row : rows)
+    const auto rows = tx.query(listStores, {agentId, providerType});
+    served.reserve(rows.size());
+    for (const Row &row : rows)
         served.push_back({.storeId = row.uuid("store_id"_L1),
                           .name = row.text("name"_L1),
                           .reportedName = row.text("reported_name"_L1),

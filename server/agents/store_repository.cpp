@@ -339,7 +339,9 @@ std::vector<DueStore> stores::listDue(Transaction &tx, const QStringList &ids)
         ORDER BY s.id, a.last_seen_at DESC)"_s;
 
     std::vector<DueStore> due;
-    for (const auto rows = tx.query(listStores, {jsonText(ids)}); const Row &row : rows)
+    const auto rows = tx.query(listStores, {jsonText(ids)});
+    due.reserve(rows.size());
+    for (const Row &row : rows)
         due.push_back({.store = objectFrom<api::Store>(row), .agentId = row.uuid("agent_id"_L1)});
     return due;
 }

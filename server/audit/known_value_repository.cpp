@@ -130,10 +130,10 @@ std::vector<SecretPast> known_values::listSecrets(Transaction &tx, const Exposed
     const auto path = from ? std::optional(from->at(0)) : std::nullopt;
     const auto id = from ? std::optional(from->at(1)) : std::nullopt;
     std::vector<SecretPast> secrets;
-    for (const auto rows =
-             tx.query(listTouched,
-                      {{"users", exposedUserIdsText(exposedUsers)}, {"path", path}, {"id", id}});
-         const Row &row : rows)
+    const auto rows = tx.query(
+        listTouched, {{"users", exposedUserIdsText(exposedUsers)}, {"path", path}, {"id", id}});
+    secrets.reserve(rows.size());
+    for (const Row &row : rows)
         secrets.push_back(secretPastFrom(row));
     return secrets;
 }

@@ -68,9 +68,10 @@ std::vector<ClaimedObservation> observations::claim(Transaction &tx, const PollC
         ORDER BY o.last_polled_at NULLS FIRST, o.created_at, o.id)"_s;
 
     std::vector<ClaimedObservation> claimed;
-    for (const auto rows = tx.query(claimObservations, {wanted.restMillis, wanted.limit,
-                                                        wanted.claimId, wanted.leaseSeconds});
-         const Row &row : rows)
+    const auto rows = tx.query(
+        claimObservations, {wanted.restMillis, wanted.limit, wanted.claimId, wanted.leaseSeconds});
+    claimed.reserve(rows.size());
+    for (const Row &row : rows)
         claimed.push_back(
             {.observation = objectFrom<api::GitopsObservation>(row), .now = row.time("now"_L1)});
     return claimed;

@@ -142,7 +142,9 @@ std::vector<QUuid> discovery_jobs::listRequestedSecrets(Transaction &tx, const Q
         SELECT DISTINCT sb_secret_id(secret_id) AS id FROM access_requests WHERE status = 'pending' AND store_id = ? AND undoes_id IS NULL)"_s;
 
     std::vector<QUuid> ids;
-    for (const auto rows = tx.query(listSecrets, {storeId}); const Row &row : rows)
+    const auto rows = tx.query(listSecrets, {storeId});
+    ids.reserve(rows.size());
+    for (const Row &row : rows)
         ids.push_back(row.uuid("id"_L1));
     return ids;
 }
@@ -155,7 +157,9 @@ std::vector<QUuid> discovery_jobs::expireAutomatic(Transaction &tx, std::chrono:
         RETURNING id)"_s;
 
     std::vector<QUuid> ids;
-    for (const auto rows = tx.query(expireJobs, {maxWait.count()}); const Row &row : rows)
+    const auto rows = tx.query(expireJobs, {maxWait.count()});
+    ids.reserve(rows.size());
+    for (const Row &row : rows)
         ids.push_back(row.uuid("id"_L1));
     return ids;
 }

@@ -126,9 +126,10 @@ std::vector<SecretAtPlace> secret_pages::listNamesakes(Transaction &tx, const QU
         ORDER BY e.name, s.cluster_name, s.secret_ref, s.id)"_s;
 
     std::vector<SecretAtPlace> secrets;
-    for (const auto rows = tx.query(
-             listSecrets, {{"name", name}, {"project", projectId}, {"environment", environment}});
-         const Row &row : rows)
+    const auto rows = tx.query(
+        listSecrets, {{"name", name}, {"project", projectId}, {"environment", environment}});
+    secrets.reserve(rows.size());
+    for (const Row &row : rows)
         secrets.push_back({.id = row.uuid("id"_L1), .place = secretPlaceFrom(row)});
     return secrets;
 }

@@ -71,8 +71,9 @@ std::vector<domain::SecretWrap> stored_keys::nextWraps(Transaction &tx, const Cu
           AND NOT (w.kms_key_id = k.id AND substring(w.data_key_ciphertext FROM 1 FOR length(k.mark)) = k.mark)
         ORDER BY w.id LIMIT ?::integer)"_s;
     std::vector<domain::SecretWrap> wraps;
-    for (const auto rows = tx.query(next, {key.keyId, key.mark, after, limit});
-         const Row &row : rows)
+    const auto rows = tx.query(next, {key.keyId, key.mark, after, limit});
+    wraps.reserve(rows.size());
+    for (const Row &row : rows)
         wraps.push_back({.id = row.uuid("id"_L1),
                          .requestId = row.uuid("request_id"_L1),
                          .keyName = row.text("key_name"_L1),
@@ -93,8 +94,9 @@ std::vector<SealedTotpSecret> stored_keys::nextSecondFactors(Transaction &tx, co
           AND NOT (s.kms_key_id = k.id AND substring(s.data_key_ciphertext FROM 1 FOR length(k.mark)) = k.mark)
         ORDER BY s.id LIMIT ?::integer)"_s;
     std::vector<SealedTotpSecret> secrets;
-    for (const auto rows = tx.query(next, {key.keyId, key.mark, after, limit});
-         const Row &row : rows)
+    const auto rows = tx.query(next, {key.keyId, key.mark, after, limit});
+    secrets.reserve(rows.size());
+    for (const Row &row : rows)
         secrets.push_back({.id = row.uuid("id"_L1),
                            .userId = row.uuid("user_id"_L1),
                            .ciphertext = row.bytes("ciphertext"_L1),
@@ -113,7 +115,9 @@ std::vector<QUuid> stored_keys::outdatedTokens(Transaction &tx, const CurrentKey
                    AND substring(e.token_data_key_ciphertext FROM 1 FOR length(k.mark)) = k.mark)
         ORDER BY e.id)"_s;
     std::vector<QUuid> ids;
-    for (const auto rows = tx.query(outdated, {key.keyId, key.mark}); const Row &row : rows)
+    const auto rows = tx.query(outdated, {key.keyId, key.mark});
+    ids.reserve(rows.size());
+    for (const Row &row : rows)
         ids.push_back(row.uuid("id"_L1));
     return ids;
 }

@@ -113,11 +113,12 @@ std::vector<domain::Notification> deliveries::claimDue(Transaction &tx, const QU
     const QString runningText =
         QString::fromUtf8(QJsonDocument(running).toJson(QJsonDocument::Compact));
     std::vector<domain::Notification> notifications;
-    for (const auto rows = tx.query(
-             claim, {jsonText(domain::notificationEventNames()), jsonText(room.busyChannels),
-                     u'{' + room.lackingKinds.join(u',') + u'}', room.burstPause.count(), room.each,
-                     runningText, room.overall, claimId, lease.mail.count(), lease.call.count()});
-         const Row &row : rows)
+    const auto rows = tx.query(
+        claim, {jsonText(domain::notificationEventNames()), jsonText(room.busyChannels),
+                u'{' + room.lackingKinds.join(u',') + u'}', room.burstPause.count(), room.each,
+                runningText, room.overall, claimId, lease.mail.count(), lease.call.count()});
+    notifications.reserve(rows.size());
+    for (const Row &row : rows)
         notifications.push_back(notificationFrom(row));
     return notifications;
 }

@@ -267,9 +267,9 @@ environments::listWatchGaps(Transaction &tx, domain::WatchOrigin origin)
         ORDER BY name, nth)"_s;
 
     std::vector<std::pair<QString, domain::WatchGap>> gaps;
-    for (const auto rows =
-             tx.query(listGaps, {{"by_protect", origin == domain::WatchOrigin::Protect}});
-         const Row &row : rows)
+    const auto rows = tx.query(listGaps, {{"by_protect", origin == domain::WatchOrigin::Protect}});
+    gaps.reserve(rows.size());
+    for (const Row &row : rows)
         gaps.emplace_back(row.text("name"_L1), objectFrom<domain::WatchGap>(row));
     return gaps;
 }

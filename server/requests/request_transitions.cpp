@@ -147,7 +147,9 @@ std::vector<QUuid> requests::listAtQuorum(Transaction &tx, int limit)
         LIMIT ?)"_s;
 
     std::vector<QUuid> ids;
-    for (const auto rows = tx.query(listComplete, {limit}); const Row &row : rows)
+    const auto rows = tx.query(listComplete, {limit});
+    ids.reserve(rows.size());
+    for (const Row &row : rows)
         ids.push_back(row.uuid("id"_L1));
     return ids;
 }
@@ -163,7 +165,9 @@ std::vector<QUuid> requests::listOverdue(Transaction &tx, int limit)
         LIMIT ?)"_s;
 
     std::vector<QUuid> ids;
-    for (const auto rows = tx.query(listOverdueRequests, {limit}); const Row &row : rows)
+    const auto rows = tx.query(listOverdueRequests, {limit});
+    ids.reserve(rows.size());
+    for (const Row &row : rows)
         ids.push_back(row.uuid("id"_L1));
     return ids;
 }

@@ -55,7 +55,9 @@ std::vector<api::ApiToken> api_tokens::listLive(Transaction &tx, const QUuid &us
         LIMIT ?)"_s;
 
     std::vector<api::ApiToken> tokens;
-    for (const auto rows = tx.query(listTokens, {userId, limit}); const Row &row : rows)
+    const auto rows = tx.query(listTokens, {userId, limit});
+    tokens.reserve(rows.size());
+    for (const Row &row : rows)
         tokens.push_back(objectFrom<api::ApiToken>(row));
     return tokens;
 }

@@ -103,8 +103,9 @@ std::vector<QUuid> sessions::revokeOfProvider(Transaction &tx, const QString &pr
 
     tx.execute(removeCodesOfProvider, {providerSession, userId});
     std::vector<QUuid> users;
-    for (const auto rows = tx.query(revokeSessionsOfProvider, {providerSession, userId});
-         const Row &row : rows)
+    const auto rows = tx.query(revokeSessionsOfProvider, {providerSession, userId});
+    users.reserve(rows.size());
+    for (const Row &row : rows)
         users.push_back(row.uuid("user_id"_L1));
     return users;
 }

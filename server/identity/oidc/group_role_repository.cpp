@@ -96,7 +96,9 @@ std::vector<api::GroupRole> group_roles::listOfRole(Transaction &tx, const QUuid
         selectGroupRole + u"WHERE role_id = ? ORDER BY group_roles.created_at, group_roles.id"_s;
 
     std::vector<api::GroupRole> roles;
-    for (const auto rows = tx.query(listGroupsOfRole, {roleId}); const Row &row : rows)
+    const auto rows = tx.query(listGroupsOfRole, {roleId});
+    roles.reserve(rows.size());
+    for (const Row &row : rows)
         roles.push_back(objectFrom<api::GroupRole>(row));
     return roles;
 }

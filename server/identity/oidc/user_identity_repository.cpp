@@ -99,7 +99,9 @@ user_identities::moveAll(Transaction &tx, const QString &from, const QString &to
         RETURNING user_id, subject)"_s;
 
     std::vector<std::pair<QUuid, QString>> moved;
-    for (const auto rows = tx.query(moveIdentities, {{"to", to}, from}); const Row &row : rows)
+    const auto rows = tx.query(moveIdentities, {{"to", to}, from});
+    moved.reserve(rows.size());
+    for (const Row &row : rows)
         moved.emplace_back(row.uuid("user_id"_L1), row.text("subject"_L1));
     return moved;
 }

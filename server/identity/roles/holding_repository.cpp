@@ -66,8 +66,9 @@ std::vector<domain::PlacedGrant> holdings::ofUser(Transaction &tx, const QUuid &
         ORDER BY g.scope, g.ends_at NULLS FIRST)"_s;
 
     std::vector<domain::PlacedGrant> all;
-    for (const auto rows = tx.query(listOfUser, {userId, {"role_id", roleId}});
-         const Row &row : rows)
+    const auto rows = tx.query(listOfUser, {userId, {"role_id", roleId}});
+    all.reserve(rows.size());
+    for (const Row &row : rows)
         all.push_back({.grant = objectFrom<api::HeldRole>(row), .roleName = row.text("name"_L1)});
     return all;
 }

@@ -91,7 +91,9 @@ std::vector<api::UserRole> user_roles::listOfRole(Transaction &tx, const QUuid &
         selectGrant + u"WHERE role_id = ? ORDER BY held_roles.granted_at, held_roles.id"_s;
 
     std::vector<api::UserRole> grants;
-    for (const auto rows = tx.query(listGrants, {roleId}); const Row &row : rows)
+    const auto rows = tx.query(listGrants, {roleId});
+    grants.reserve(rows.size());
+    for (const Row &row : rows)
         grants.push_back(objectFrom<api::UserRole>(row));
     return grants;
 }

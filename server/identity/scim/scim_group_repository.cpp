@@ -216,9 +216,9 @@ std::vector<std::pair<QString, bool>> scim_groups::followLogin(Transaction &tx,
         RETURNING g.display_name, m.is_suspended)"_s;
 
     std::vector<std::pair<QString, bool>> changed;
-    for (const auto rows =
-             tx.query(switchMemberships, {accountId, jsonText(named), suspendsOthers});
-         const Row &row : rows)
+    const auto rows = tx.query(switchMemberships, {accountId, jsonText(named), suspendsOthers});
+    changed.reserve(rows.size());
+    for (const Row &row : rows)
         changed.emplace_back(row.text("display_name"_L1), row.flag("is_suspended"_L1));
     return changed;
 }

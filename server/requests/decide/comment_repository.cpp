@@ -58,7 +58,9 @@ std::vector<api::Comment> comments::listByRequest(Transaction &tx, const QUuid &
         selectComments() + u"WHERE c.request_id = ? ORDER BY c.created_at, c.id"_s;
 
     std::vector<api::Comment> comments;
-    for (const auto rows = tx.query(listComments, {requestId}); const Row &row : rows)
+    const auto rows = tx.query(listComments, {requestId});
+    comments.reserve(rows.size());
+    for (const Row &row : rows)
         comments.push_back(commentFrom(row));
     return comments;
 }

@@ -127,7 +127,7 @@ QHash<QUuid, domain::ChangesSince> newer_values::findInSet(Transaction &tx, cons
     QHash<QUuid, domain::ChangesSince> found;
     for (const auto rows = tx.query(listMembers, {setId}); const Row &row : rows) {
         if (auto since = changesFrom(row); since.isDeleted || !since.values.empty())
-            found.insert(row.uuid("id"_L1), std::move(since));
+            found.insert(row.uuid("id"_L1), since);
     }
     return found;
 }

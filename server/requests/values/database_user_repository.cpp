@@ -149,7 +149,9 @@ database_users::startRemovals(Transaction &tx, const std::optional<QUuid> &acces
         fromLiveRemoval);
 
     std::vector<UserToRemove> users;
-    for (const auto rows = tx.query(startDue, {{"access", accessId}, limit}); const Row &row : rows)
+    const auto rows = tx.query(startDue, {{"access", accessId}, limit});
+    users.reserve(rows.size());
+    for (const Row &row : rows)
         users.push_back({.id = row.uuid("id"_L1),
                          .accessId = row.uuid("access_id"_L1),
                          .storeId = row.uuid("store_id"_L1),

@@ -128,7 +128,9 @@ std::vector<domain::SecretWrap> wraps::listByRequest(Transaction &tx, const QUui
         ORDER BY w.created_at, w.id)"_s;
 
     std::vector<domain::SecretWrap> wraps;
-    for (const auto rows = tx.query(listWraps, {requestId}); const Row &row : rows)
+    const auto rows = tx.query(listWraps, {requestId});
+    wraps.reserve(rows.size());
+    for (const Row &row : rows)
         wraps.push_back(metadataFrom(row));
     return wraps;
 }
@@ -141,7 +143,9 @@ std::vector<domain::SecretWrap> wraps::listCheckResults(Transaction &tx,
         WHERE request_id = ANY (?::uuid[]) AND check_result IS NOT NULL)"_s;
 
     std::vector<domain::SecretWrap> wraps;
-    for (const auto rows = tx.query(listResults, {arrayOf(requestIds)}); const Row &row : rows)
+    const auto rows = tx.query(listResults, {arrayOf(requestIds)});
+    wraps.reserve(rows.size());
+    for (const Row &row : rows)
         wraps.push_back({.id = row.uuid("id"_L1),
                          .requestId = row.uuid("request_id"_L1),
                          .keyName = row.text("key_name"_L1),
@@ -264,7 +268,9 @@ std::vector<domain::SecretWrap> wraps::shredExpired(Transaction &tx, int limit)
         RETURNING )"_s + wrapMetadata;
 
     std::vector<domain::SecretWrap> wraps;
-    for (const auto rows = tx.query(shredExpiredWraps, {limit}); const Row &row : rows)
+    const auto rows = tx.query(shredExpiredWraps, {limit});
+    wraps.reserve(rows.size());
+    for (const Row &row : rows)
         wraps.push_back(metadataFrom(row));
     return wraps;
 }

@@ -16,8 +16,9 @@ std::vector<QUuid> timed_access::listRunning(Transaction &tx, const QUuid &reque
         ORDER BY a.ends_at DESC)"_s;
 
     std::vector<QUuid> ids;
-    for (const auto rows = tx.query(listAccesses, {requesterId, {"secret", secretId}});
-         const Row &row : rows)
+    const auto rows = tx.query(listAccesses, {requesterId, {"secret", secretId}});
+    ids.reserve(rows.size());
+    for (const Row &row : rows)
         ids.push_back(row.uuid("request_id"_L1));
     return ids;
 }
@@ -56,7 +57,9 @@ std::vector<QUuid> timed_access::lockOpenRepeatReveals(Transaction &tx, const QU
         FOR NO KEY UPDATE)"_s;
 
     std::vector<QUuid> ids;
-    for (const auto rows = tx.query(lockRepeatReveals, {id}); const Row &row : rows)
+    const auto rows = tx.query(lockRepeatReveals, {id});
+    ids.reserve(rows.size());
+    for (const Row &row : rows)
         ids.push_back(row.uuid("id"_L1));
     return ids;
 }
