@@ -460,7 +460,7 @@ void TestSbctlConfig::applySavesAllChangesOrNone()
              shown.constData());
     QVERIFY(!exported().contains("first"));
 
-    prepare({{u"policy"_s, u"delete"_s, u"strict"_s}});
+    prepare({{u"policy"_s, u"delete"_s, u"strict"_s, u"--yes"_s}});
     shown = applied({});
     QVERIFY2(shown.startsWith("0 ") && shown.count("+ role first") == 1 &&
                  shown.contains("Saved 3 changes."),

@@ -60,7 +60,7 @@ private Q_SLOTS:
         QCOMPARE(watch()[u"max_age_seconds"], 90 * 86'400);
         QCOMPARE(watch()[u"notification_channels"].toArray().size(), 2);
         QCOMPARE(admin(u"diff -f -"_s, watched()).ending(), u"0 "_s);
-        const QByteArray exported = admin(u"export"_s).out;
+        const QByteArray exported = admin(u"export --full-urls"_s).out;
         QVERIFY2(exported.contains("hidden-token"), exported.constData());
         QCOMPARE(admin(u"diff -f -"_s, exported).ending(), u"0 "_s);
     }

@@ -175,7 +175,8 @@ void TestSbctl::approvedReadIsRevealedOnceToRequester()
     QCOMPARE(one.out, "two\nlines"_ba);
     QCOMPARE(m_fixture->run(u"developer"_s, {u"reveal"_s, id, u"--key"_s, u"B"_s}).exitCode, 6);
     QCOMPARE(m_fixture->run(u"approver"_s, {u"reveal"_s, id, u"--key"_s, u"A"_s}).exitCode, 4);
-    const SbctlRun rest = m_fixture->run(u"developer"_s, {u"reveal"_s, id, u"-o"_s, u"env"_s});
+    const SbctlRun rest =
+        m_fixture->run(u"developer"_s, {u"reveal"_s, id, u"-o"_s, u"env"_s, u"--yes"_s});
     QVERIFY2(rest.out == "A='alpha'\n", rest.error.constData());
     QCOMPARE(m_fixture->run(u"developer"_s, {u"reveal"_s, id}).exitCode, 6);
 }
@@ -196,10 +197,11 @@ void TestSbctl::revealHandlesBlankAndControlCharactersInKeyNames()
     const SbctlRun one = m_fixture->run(u"developer"_s, {u"reveal"_s, id, u"--key"_s, u" "_s});
     QCOMPARE(one.out, "blank"_ba);
     // This check comes before the only reveal.
-    const SbctlRun refused = m_fixture->run(u"developer"_s, {u"reveal"_s, id, u"-o"_s, u"env"_s});
+    const SbctlRun refused =
+        m_fixture->run(u"developer"_s, {u"reveal"_s, id, u"-o"_s, u"env"_s, u"--yes"_s});
     QCOMPARE(refused.exitCode, 2);
     QVERIFY2(refused.error.contains("is not a valid variable name"), refused.error.constData());
-    const SbctlRun rest = m_fixture->run(u"developer"_s, {u"reveal"_s, id});
+    const SbctlRun rest = m_fixture->run(u"developer"_s, {u"reveal"_s, id, u"--yes"_s});
     QCOMPARE(rest.out, "\"a\\nb\\u001b[2J\"=odd\n"_ba);
 }
 

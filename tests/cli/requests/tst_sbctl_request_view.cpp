@@ -338,7 +338,7 @@ private Q_SLOTS:
         const QString admin = u"admin"_s;
         const QString developer = u"developer"_s;
         const auto applied = [&](const QByteArray &file) {
-            return m_fixture->run(admin, u"apply --yes -f -"_s.split(u' '), file);
+            return m_fixture->run(admin, u"apply --yes --weaken -f -"_s.split(u' '), file);
         };
         piped(admin, u"role create oncall"_s);
         const SbctlRun made = m_fixture->run(

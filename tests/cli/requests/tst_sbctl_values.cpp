@@ -116,10 +116,10 @@ private Q_SLOTS:
     {
         const QString file = envFile("\xEF\xBB\xBF# shop\r\nexport A=1\r\nB=\"two\\nlines\"\r\n"
                                      "C=pass#word\r\nD=from the file\r\n");
+        store(u"env"_s, {{u"D"_s, u"old"_s}});
         const SbctlRun made =
             request(u"patch file env --value-stdin C --remove D --env-file "_s + file, "pass#word");
         QVERIFY2(made.exitCode == 0, made.error.constData());
-        store(u"env"_s, {{u"D"_s, u"old"_s}});
         QCOMPARE(carryOut(idOf(made)).exitCode, 0);
         QCOMPARE(
             stored(u"env"_s),
@@ -246,7 +246,7 @@ private Q_SLOTS:
         QCOMPARE(reveal(id + u" --key A --out "_s + out).exitCode, 0);
         QCOMPARE(reveal(id + u" --out "_s + out).exitCode, 6);
         QCOMPARE(contentOf(out), "1"_ba);
-        QCOMPARE(reveal(id).out, "B=2\n"_ba);
+        QCOMPARE(reveal(id + u" --yes"_s).out, "B=2\n"_ba);
     }
 
     void envOutputFailsForBinaryValueWithoutLosingIt()

@@ -244,7 +244,7 @@ class Manual(TrialTest):
         for secret, status in (("dev/db", "approved"), ("prod/db", "pending"), ("other/db", "pending")):
             self.assertEqual(self.ask(secret, "--kv-mount kv --justification x", "vault")["status"], status, secret)
         # The agent of a trial serves files.
-        self.type(re.search(".*set-targets billing/dev.*", commands).group().replace("vault,kv_mount=kv", "file"))
+        self.type(re.search(".*set-targets billing/dev.*", commands).group().replace("vault,kv_mount=kv", "file") + " --yes")
         self.is_executed(self.ask("dev/db"))
 
     def test_ticket_pattern_matches_only_ticket_numbers(self):

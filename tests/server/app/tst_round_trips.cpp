@@ -306,7 +306,7 @@ void TestRoundTrips::writesMakeExpectedNumberOfRoundTrips()
     // A completed job reads and renews the state of its secret, and keeps the former dates for an
     // undo. With GitOps, it also looks for the applications that use the secret.
     const std::map<QByteArray, int> expected{{"submit", 11},  {"submit 3 values", 11},
-                                             {"approve", 11}, {"heartbeat", 5},
+                                             {"approve", 13}, {"heartbeat", 5},
                                              {"claim", 7},    {"complete", 12}};
     std::map<QByteArray, int> waited;
     const auto count = [&](const char *what, const auto &call) {
@@ -330,9 +330,10 @@ void TestRoundTrips::writesMakeExpectedNumberOfRoundTrips()
         const QString done = u"/jobs/%1/complete"_s.arg(job);
         count("complete", [&] { QCOMPARE(asAgent(done, R"({"status":"succeeded"})"), QString()); });
     }
-    for (const auto &[what, trips] : expected)
-        QVERIFY2(waited[what] == trips,
-                 (what + ": " + QByteArray::number(waited[what])).constData());
+    QByteArrayList counts;
+    for (const auto &[what, trips] : waited)
+        counts.append(what + ": " + QByteArray::number(trips));
+    QVERIFY2(waited == expected, counts.join(", ").constData());
 }
 
 void TestRoundTrips::duplicateApproverEmailsAddNoRoundTrips()

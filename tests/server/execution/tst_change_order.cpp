@@ -65,6 +65,12 @@ private:
     std::unique_ptr<JobFixture> m_fixture;
     QUuid m_agent;
 
+    /// A change would otherwise fail after a later one has written the same key.
+    void giveEachRequestItsOwnKey()
+    {
+        m_fixture->sql("UPDATE access_requests SET target_keys = jsonb_build_array(id)");
+    }
+
     QUuid approve(const QUuid &id)
     {
         return m_fixture->decision.approve(m_fixture->as(m_fixture->abe), id, {}).value().id;
@@ -134,6 +140,7 @@ private Q_SLOTS:
         QList<QUuid> ids;
         for (int count = 0; count < 8; ++count)
             ids.prepend(m_fixture->submitted(m_fixture->dora, patchAt(time)));
+        giveEachRequestItsOwnKey();
         for (const QUuid &id : ids)
             approve(id);
         makeDue();
@@ -148,6 +155,7 @@ private Q_SLOTS:
     {
         const QUuid later = approved(patchAt(inHours(1)));
         const QUuid now = approved(vaultPatch());
+        giveEachRequestItsOwnKey();
         QCOMPARE(next(), now);
         m_fixture->complete(now);
         QVERIFY(next().isNull());

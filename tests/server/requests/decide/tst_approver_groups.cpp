@@ -138,6 +138,7 @@ private:
         QByteArray sql =
             "DELETE FROM user_roles WHERE role_id IN (SELECT id FROM roles WHERE NOT is_system);"
             "DELETE FROM user_roles WHERE ends_at IS NOT NULL;"
+            "UPDATE workflow_definitions SET allow_self_approval = true WHERE min_approvers > 0;"
             "UPDATE access_requests SET allow_self_approval = " +
             QByteArray(m_random.bounded(2) == 0 ? "true" : "false") +
             " WHERE id = " + quoted(request) + ';';

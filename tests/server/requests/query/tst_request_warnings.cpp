@@ -144,10 +144,10 @@ void TestRequestWarnings::warnsAboutCompetingChangesToSameKey()
     // A request created after the change gets no warning about it.
     const QUuid latest = fixture.submitted(fixture.dora, JobFixture::aPatch());
     QCOMPARE(warnings(fixture, latest), QStringList{u"other_request_waits"_s});
-    // The warning does not end when the older one is written.
+    // The older one fails, because its approver wasn't shown the warning.
     QVERIFY(fixture.decision.approve(fixture.as(fixture.abe), older, {}));
-    fixture.complete(older);
-    QCOMPARE(warnings(fixture, latest), QStringList{u"newer_change"_s});
+    QCOMPARE(fixture.statusOf(older), u"failed"_s);
+    QCOMPARE(warnings(fixture, latest), QStringList{});
 }
 
 void TestRequestWarnings::unrelatedRequestsDoNotTriggerConflictWarning_data()
