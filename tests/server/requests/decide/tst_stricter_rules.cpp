@@ -21,7 +21,11 @@ private:
 
 private Q_SLOTS:
 
-    void init() { m_broker = std::make_unique<SetBroker>(); }
+    void init()
+    {
+        m_broker = std::make_unique<SetBroker>(
+            [](config::ServerConfig &config) { config.pagesUrl = u"https://sb.example.org"_s; });
+    }
 
     void cleanup() { m_broker.reset(); }
 
@@ -77,6 +81,22 @@ private Q_SLOTS:
                 .error(),
             u"wrong_state"_s);
         QCOMPARE(m_broker->statusOf(id), u"pending"_s);
+    }
+
+    void linkDoesNotBypassANewNeedForApproval()
+    {
+        changeDefaultWorkflow("min_approvers = 0");
+        const QJsonObject ask{{u"ask"_s, QJsonObject{{u"link"_s, true}}}};
+        const QString id = m_broker->submitId(
+            SetBroker::patchOf(u"app/db"_s, {}, {{u"key_values"_s, QJsonObject{{u"K"_s, ask}}}}));
+        const QString url = m_broker->act(u"links"_s, id, developer, {{u"key_name"_s, u"K"_s}})
+                                .object()
+                                .value(u"url")
+                                .toString();
+        changeDefaultWorkflow("min_approvers = 1");
+        const QByteArray body =
+            test::jsonText(QJsonObject{{u"token"_s, url.section(u'#', 1)}, {u"value"_s, u"new"_s}});
+        QCOMPARE(m_broker->post(u"/api/v1/links/enter"_s, {}, body).error(), u"wrong_state"_s);
     }
 
     void onlyAddedRequirementsBlockAVote()
