@@ -40,16 +40,15 @@ void addProjectRoutes(Routes &routes, const services::ProjectAdmin &projects)
         return respondWith(orRefuse(projects.get(request.call, idOf(request))));
     });
 
-    // This needs a fresh login, because restoring a project makes its environments apply again,
-    // which can weaken rules.
+    // This needs a fresh login, because restoring a project lets people request its secrets again.
     routes.put(paths::projectStatus,
                {.permission = permissions::projectEdit, .needsFreshLogin = true},
                [&](const Request &request) {
                    const QUuid id = idOf(request);
                    const auto change = changeFrom<api::Project>(request);
                    orRefuse(checkStatus(change));
-                   return respondWithEffect(
-                       request, orRefuse(projects.setStatus(request.call, id, change.status)));
+                   orRefuse(projects.setStatus(request.call, id, change.status));
+                   return http::Response::noContent();
                });
 }
 
