@@ -1,6 +1,7 @@
 #include "server/locks/store_locks.h"
 
 #include "server/platform/common/enum_names.h"
+#include "server/platform/common/first_few.h"
 #include "shared/core/wording.h"
 #include "shared/lock/order_rules.h"
 
@@ -16,10 +17,7 @@ namespace {
 QString someOfNames(const QStringList &names)
 {
     constexpr qsizetype mostShown = 10;
-    QStringList shown = names.mid(0, mostShown);
-    if (names.size() > mostShown)
-        shown.append(u"%1 more"_s.arg(names.size() - mostShown));
-    return core::enumeration(shown);
+    return core::enumeration(domain::firstFew(names, mostShown));
 }
 
 QString lockedPlaceText(const api::Location &where)

@@ -1,5 +1,6 @@
 #include "server/policies/missing_targets.h"
 
+#include "server/platform/common/first_few.h"
 #include "shared/core/wording.h"
 
 #include <algorithm>
@@ -22,8 +23,7 @@ QString usersText(const std::vector<EnvironmentUse> &uses,
             users.append(use.user);
     }
     users.removeDuplicates();
-    if (const qsizetype more = users.size() - maxNamed; more > 0)
-        users = users.first(maxNamed) << u"%1 more"_s.arg(more);
+    users = domain::firstFew(users, maxNamed);
     return users.isEmpty() ? QString() : core::enumeration(users);
 }
 

@@ -1,6 +1,7 @@
 #include "server/policies/coverage/access_losses.h"
 
 #include "server/identity/roles/access_sentences.h"
+#include "server/platform/common/first_few.h"
 #include "server/platform/common/permission_rules.h"
 #include "server/platform/common/scope_match.h"
 #include "server/platform/common/selector_keys.h"
@@ -44,8 +45,7 @@ QString sentenceOfLoss(const api::AccessLoss &loss, const QString &verb, const Q
             (names.isEmpty() ? u"The group %1"_s : u"the group %1"_s).arg(core::quoted(group)));
     for (const QString &user : loss.users)
         names.append(core::quoted(user));
-    if (const qsizetype more = names.size() - maxNamed; more > 0)
-        names = names.first(maxNamed) << u"%1 more"_s.arg(more);
+    names = domain::firstFew(names, maxNamed);
     return u"%1 %2%3 %4."_s.arg(names.isEmpty() ? u"At least one user or group"_s
                                                 : withDoubledBraces(core::enumeration(names)),
                                 verb, names.size() > 1 ? QString() : u"s"_s, rest);

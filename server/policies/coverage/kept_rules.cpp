@@ -1,5 +1,6 @@
 #include "server/policies/coverage/kept_rules.h"
 
+#include "server/platform/common/first_few.h"
 #include "server/platform/common/sentence_text.h"
 #include "server/policies/coverage/rule_index.h"
 #include "shared/core/uuid_text.h"
@@ -34,10 +35,7 @@ bool endsAccess(const ScopeTarget &submitted, const ScopeTarget &now)
 QString someOf(const QStringList &ids)
 {
     constexpr qsizetype maxNamed = 5;
-    QStringList named = ids.mid(0, maxNamed);
-    if (ids.size() > maxNamed)
-        named.append(u"%1 more"_s.arg(ids.size() - maxNamed));
-    return core::enumeration(named);
+    return core::enumeration(domain::firstFew(ids, maxNamed));
 }
 
 } // namespace

@@ -1,5 +1,6 @@
 #include "server/policies/protection/overridden_rules.h"
 
+#include "server/platform/common/first_few.h"
 #include "server/platform/common/selector_keys.h"
 #include "server/platform/common/sentence_text.h"
 #include "server/policies/coverage/rule_index.h"
@@ -224,8 +225,7 @@ QString followingFoldersSentence(const RuleSet &before, const RuleSet &after)
     for (QString &name : names)
         name = core::quoted(name);
     const QString noun = names.size() == 1 ? u"folder"_s : u"folders"_s;
-    if (const qsizetype more = names.size() - maxNamedProtections; more > 0)
-        names = names.first(maxNamedProtections) << u"%1 more"_s.arg(more);
+    names = domain::firstFew(names, maxNamedProtections);
     return u"This updates the settings of the protected %1 %2."_s.arg(noun,
                                                                       core::enumeration(names));
 }

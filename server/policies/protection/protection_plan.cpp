@@ -1,5 +1,6 @@
 #include "server/policies/protection/protection_plan.h"
 
+#include "server/platform/common/first_few.h"
 #include "server/platform/common/location.h"
 #include "server/platform/common/selector_keys.h"
 #include "server/policies/coverage/coverage_rows.h"
@@ -634,8 +635,7 @@ QString needsSummary(const ProtectedFolder &folder, RuleSet rules, const QUuid &
 {
     constexpr qsizetype maxNamed = 5;
     approvers.removeDuplicates();
-    if (const qsizetype more = approvers.size() - maxNamed; more > 0)
-        approvers = approvers.first(maxNamed) << u"%1 more"_s.arg(more);
+    approvers = domain::firstFew(approvers, maxNamed);
     for (api::Workflow &workflow : rules.workflows) {
         if (workflow.approverRoleId == roleId)
             workflow.approverRoleName += u" (%1)"_s.arg(core::enumeration(approvers));
