@@ -320,6 +320,7 @@ class Judge:
         self.check((values, number) == (deleted.values, deleted.number), "undo of a delete",
                    f"After {request}, {secret} has {values}, not {deleted.values}.", **facts)
         secret.take_restore(request.undone)
+        secret.touches.append(Touch(next(self.turns), set(values), values, request))
 
     def check_stays_deleted(self, request, secret):
         for delete in self.model.deletes_after(secret, request.submitted_at):

@@ -160,7 +160,7 @@ DELETES = [(store_type, steps) for store_type in ("vault", "file") for steps in 
     [*DISCOVERED, Delete("d", "prod"), Approve("d"), CrashInDelete(recreates=True), Discover("prod"), UndoDelete("u", "d")],
     [*DELETED, UndoDelete("u", "d"), *CREATED_AGAIN, UndoDelete("v", "d"), Approve("u"), Work()],
     [*WAITING_AND_DELETED, *CREATED_AGAIN, Approve("r"), Approve("q"), Work()],
-    [*WAITING_AND_DELETED, *UNDONE, Approve("r"), Work()],
+    [*WAITING_AND_DELETED, *UNDONE, Approve("r"), Approve("q"), Work()],
     [*REVEALED_AND_DELETED, Change("s", "prod", pastes=True), Approve("s"), Work()],
     [*REVEALED_AND_DELETED, ByHand("prod", "undelete"), Change("s", "prod", pastes=True), Approve("s"), Work()],
     [*REVEALED_AND_DELETED, *CREATED_AGAIN],

@@ -103,9 +103,12 @@ class Secret:
         return self.version is not (self.page.version if self.page.is_present else None)
 
     def newer_touches(self, request):
-        """Returns the writes that can make a change fail. Any outside write counts here, because test_newer_values.py checks the finer rule."""
+        """Returns the writes that can make a change fail. Any outside write counts here, because test_newer_values.py checks the finer rule.
+
+        A restore replaces the whole secret, so it counts for every key.
+        """
         return [touch for touch in self.touches if request.values and touch.is_newer_than(request)
-                and (touch.keys & request.values.keys() or not touch.request)]
+                and (touch.keys & request.values.keys() or not touch.request or touch.request.kind == "restore")]
 
     def newer_keys(self, request):
         """Returns the keys of a change that now have a newer value than at its submission, and a different one from its own."""
