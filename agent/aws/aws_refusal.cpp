@@ -2,12 +2,12 @@
 
 #include "agent/providers/json_parts.h"
 #include "agent/providers/provider.h"
+#include "shared/core/http_date.h"
 #include "shared/outbound/aws/json_client.h"
 
 #include <cstdlib>
 #include <optional>
 
-#include <QLocale>
 #include <QMap>
 #include <QRegularExpression>
 
@@ -54,13 +54,8 @@ QString awsMessageOf(const HttpsResponse &response)
 /// header.
 std::optional<qint64> skewOf(const HttpsResponse &response, const QDateTime &now)
 {
-    const auto date = response.header("date");
-    if (!date)
-        return std::nullopt;
-    QDateTime theirs =
-        QLocale::c().toDateTime(QString::fromLatin1(*date), u"ddd, dd MMM yyyy hh:mm:ss 'GMT'"_s);
-    theirs.setTimeSpec(Qt::UTC);
-    return theirs.isValid() ? std::optional(theirs.secsTo(now)) : std::nullopt;
+    const auto theirs = core::timestampFromHttpDate(response.header("date").value_or(QByteArray()));
+    return theirs ? std::optional(now.toSecsSinceEpoch() - theirs->seconds()) : std::nullopt;
 }
 
 core::Failure clockTrouble(qint64 ahead)

@@ -26,7 +26,6 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QLocale>
 #include <QRegularExpression>
 #include <QSet>
 #include <QSslSocket>
@@ -125,13 +124,10 @@ QJsonObject bodyOfProbe(const HttpResponse &response)
 
 void checkClock(Report &report, const HttpResponse &response)
 {
-    const QByteArray date = response.header("date").value_or(QByteArray());
-    QDateTime theirs =
-        QLocale::c().toDateTime(QString::fromLatin1(date), u"ddd, dd MMM yyyy hh:mm:ss 'GMT'"_s);
-    theirs.setTimeSpec(Qt::UTC);
-    if (!theirs.isValid())
+    const auto theirs = response.serverTime();
+    if (!theirs)
         return;
-    const qint64 skew = qAbs(theirs.secsTo(QDateTime::currentDateTimeUtc()));
+    const qint64 skew = qAbs(QDateTime::currentSecsSinceEpoch() - theirs->seconds());
     const QString text = u"Differs from the server's clock by %1 s"_s.arg(skew);
     if (skew > toleratedSkewSeconds)
         report.bad(u"clock"_s, text);

@@ -3,12 +3,12 @@
 #include "server/notifications/invitation_text.h"
 #include "server/notifications/webhook_signature.h"
 #include "server/platform/common/email_rules.h"
+#include "shared/core/http_date.h"
 
 #include <algorithm>
 
 #include <QDateTime>
 #include <QHostAddress>
-#include <QLocale>
 #include <QRegularExpression>
 
 namespace sb::notify {
@@ -40,10 +40,8 @@ int retryAfterOf(const outbound::HttpsResponse &response)
     bool isNumber = false;
     qint64 seconds = retryAfter->toLongLong(&isNumber);
     if (!isNumber) {
-        QDateTime time = QLocale::c().toDateTime(QString::fromLatin1(*retryAfter),
-                                                 u"ddd, dd MMM yyyy hh:mm:ss 'GMT'"_s);
-        time.setTimeSpec(Qt::UTC);
-        seconds = time.isValid() ? QDateTime::currentDateTimeUtc().secsTo(time) : 0;
+        const auto time = core::timestampFromHttpDate(*retryAfter);
+        seconds = time ? time->seconds() - QDateTime::currentSecsSinceEpoch() : 0;
     }
     return static_cast<int>(std::clamp<qint64>(seconds, 0, maxRetryAfter));
 }

@@ -8,10 +8,7 @@
 
 #include <algorithm>
 
-#include <QDateTime>
 #include <QJsonDocument>
-#include <QLocale>
-#include <QTimeZone>
 
 namespace sb::client {
 
@@ -45,22 +42,12 @@ std::unexpected<ApiError> malformedWithDetails(const HttpResponse &response, con
     return apiFailure(std::move(error));
 }
 
-std::optional<core::Timestamp> dateOf(const HttpResponse &response)
-{
-    const QString text = QString::fromLatin1(response.header("date").value_or(QByteArray()));
-    QDateTime date = QLocale::c().toDateTime(text, u"ddd, dd MMM yyyy hh:mm:ss 'GMT'"_s);
-    if (!date.isValid())
-        return std::nullopt;
-    date.setTimeZone(QTimeZone::utc());
-    return core::Timestamp::fromSeconds(date.toSecsSinceEpoch());
-}
-
 /// Returns the time left on a lease, measured by the server's own clock. The Date header has only
 /// whole seconds, so we subtract one second: stopping early is safer than working while another
 /// agent holds the lease.
 std::chrono::milliseconds leaseLeft(const HttpResponse &response, core::Timestamp expiresAt)
 {
-    const auto date = dateOf(response);
+    const auto date = response.serverTime();
     if (!date)
         return unknownLease;
     const std::chrono::milliseconds left((expiresAt.micros - date->micros) / 1000);

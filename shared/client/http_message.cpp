@@ -1,9 +1,10 @@
 #include "shared/client/http_message.h"
 
+#include "shared/core/http_date.h"
+
 #include <algorithm>
 
 #include <QDateTime>
-#include <QLocale>
 
 namespace sb::client {
 
@@ -12,17 +13,6 @@ namespace {
 constexpr int maxRetryAfter = 3600;
 constexpr qint64 microsPerMillisecond = 1000;
 constexpr qint64 microsPerSecond = 1'000'000;
-
-/// Parses an HTTP date (RFC 9110, section 5.6.7).
-std::optional<core::Timestamp> timeFrom(const QByteArray &text)
-{
-    QDateTime time = QLocale::c().toDateTime(QString::fromLatin1(text.trimmed()),
-                                             QStringLiteral("ddd, dd MMM yyyy hh:mm:ss 'GMT'"));
-    if (!time.isValid())
-        return std::nullopt;
-    time.setTimeSpec(Qt::UTC);
-    return core::Timestamp{time.toMSecsSinceEpoch() * microsPerMillisecond};
-}
 
 } // namespace
 
@@ -44,7 +34,7 @@ int HttpResponse::retryAfterSeconds() const
     const qint64 seconds = value->trimmed().toLongLong(&isNumber);
     if (isNumber)
         return static_cast<int>(std::clamp<qint64>(seconds, 0, maxRetryAfter));
-    const auto time = timeFrom(*value);
+    const auto time = core::timestampFromHttpDate(*value);
     if (!time)
         return 0;
     // Use the server's clock if the response has a Date header.
@@ -56,7 +46,7 @@ int HttpResponse::retryAfterSeconds() const
 
 std::optional<core::Timestamp> HttpResponse::serverTime() const
 {
-    return timeFrom(header("date").value_or(QByteArray()));
+    return core::timestampFromHttpDate(header("date").value_or(QByteArray()));
 }
 
 } // namespace sb::client

@@ -4,7 +4,10 @@
 #include "shared/core/timestamp_text.h"
 #include "tests/support/fakes/scripted_http_server.h"
 
+#include <ctime>
+
 #include <QJsonDocument>
+#include <QScopeGuard>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -79,6 +82,22 @@ private Q_SLOTS:
         QCOMPARE(seen.header("x-agent-secret"), "s3cret"_ba);
         QCOMPARE(seen.header("prefer"), "wait=20"_ba);
         QCOMPARE(seen.body, ""_ba);
+    }
+
+    void leaseIsCorrectInTheHourThatLocalTimeSkips()
+    {
+        const auto restoreZone = qScopeGuard([] {
+            qputenv("TZ", "UTC");
+            tzset();
+        });
+        qputenv("TZ", "EST5EDT,M3.2.0,M11.1.0");
+        tzset();
+        const auto now = core::timestampFromText(u"2027-03-14T02:30:00Z");
+        Fixture fixture({.headers = {{"Date", "Sun, 14 Mar 2027 02:30:00 GMT"}},
+                         .body = claimBody(now->plusSeconds(120))});
+        const auto job = claimFrom(fixture);
+        QVERIFY(job.has_value() && job->has_value());
+        QCOMPARE((*job)->leaseLeft, std::chrono::milliseconds(119s));
     }
 
     void claimAndReleaseReportUnavailableStores()
