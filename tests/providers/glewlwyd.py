@@ -99,7 +99,7 @@ class Glewlwyd:
         self.settings = {
             "iss": self.issuer, "jwks-private": keys[keys.index("{"):], "default-kid": "RS256", "jwks-show": True, "subject-type": "public",
             "access-token-duration": 3600, "refresh-token-duration": 3600, "code-duration": 60, "auth-type-code-enabled": True,
-            "pkce-allowed": True, "pkce-required": True, "allowed-scope": ["openid"], "name-claim": "mandatory",
+            "auth-type-refresh-enabled": True, "pkce-allowed": True, "pkce-required": True, "allowed-scope": ["openid"], "name-claim": "mandatory",
             "email-claim": "mandatory", "session-management-allowed": True, "session-cookie-name": "main",
             "session-cookie-expiration": 3600, "back-channel-logout-allowed": True,
             "claims": [{"name": "groups", "user-property": "groups", "type": "string", "mandatory": True}]}
@@ -107,7 +107,7 @@ class Glewlwyd:
 
     def add_client(self, secret, redirect_url, logout_url):
         self.must("POST", "client/", {"client_id": self.client, "enabled": True, "confidential": True, "client_secret": secret,
-                                      "password": secret, "redirect_uri": [redirect_url], "authorization_type": ["code"],
+                                      "password": secret, "redirect_uri": [redirect_url], "authorization_type": ["code", "refresh_token"],
                                       "token_endpoint_auth_method": ["client_secret_basic"], "backchannel_logout_uri": logout_url})
 
     def stop(self):
@@ -120,7 +120,10 @@ class Glewlwyd:
         return text
 
     def sign_with(self, key):
-        self.settings["default-kid"] = key
+        self.configure({"default-kid": key})
+
+    def configure(self, changes):
+        self.settings |= changes
         self.must("PUT", "mod/plugin/main", {"module": "oidc", "name": "main", "enabled": True, "parameters": self.settings})
         self.must("PUT", "mod/plugin/main/reset")
 

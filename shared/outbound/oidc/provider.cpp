@@ -90,9 +90,23 @@ core::Failure tokenFault(const QUrl &url, const HttpsResponse &response)
     static const QStringList refusals{u"invalid_grant"_s,  u"interaction_required"_s,
                                       u"login_required"_s, u"account_selection_required"_s,
                                       u"access_denied"_s,  u"consent_required"_s};
-    const bool isRefused = refusals.contains(error);
+    // Glewlwyd rejects the token of a deleted user with a 400 that has no body.
+    const bool isRefused =
+        refusals.contains(error) || (response.status == 400 && response.body.isEmpty());
     return providerFault(url, text,
                          isRefused ? ErrorCode::InvalidCredentials : ErrorCode::InvalidValue);
+}
+
+/// Adds the usual fix to an error that is neither temporary nor about the user.
+core::Failure refreshFault(core::Error error)
+{
+    if (error.code == ErrorCode::InvalidValue || error.code == ErrorCode::Unauthenticated) {
+        if (!error.message.endsWith(u'.'))
+            error.message += u'.';
+        error.message += u" Check the client secret, and that the provider allows this client to "
+                         u"use refresh tokens."_s;
+    }
+    return failure(std::move(error));
 }
 
 void appendQuery(QByteArray &query, QByteArrayView name, const QString &value)
@@ -379,7 +393,7 @@ Result<core::SecretBytes> Provider::refresh(const core::SecretBytes &refreshToke
     core::wipe(token);
     const auto document = askForTokens(form);
     if (!document)
-        return failure(document);
+        return refreshFault(document.error());
     codec::ObjectReader reader(document->root(), codec::Strictness::Lenient);
     return reader.secret(u"refresh_token").value_or(core::SecretBytes());
 }

@@ -211,6 +211,33 @@ private Q_SLOTS:
         QCOMPARE(refused.error().code, code);
     }
 
+    void errorsWithoutCodeAreRefusalsOnlyIfEmpty400_data()
+    {
+        QTest::addColumn<int>("status");
+        QTest::addColumn<QByteArray>("body");
+        QTest::addColumn<bool>("isRefusal");
+        QTest::newRow("deleted user") << 400 << QByteArray() << true;
+        QTest::newRow("refresh tokens turned off") << 403 << QByteArray() << false;
+        QTest::newRow("proxy's page") << 400 << "<html>"_ba << false;
+    }
+
+    void errorsWithoutCodeAreRefusalsOnlyIfEmpty400()
+    {
+        QFETCH(int, status);
+        QFETCH(QByteArray, body);
+        QFETCH(bool, isRefusal);
+        const test::ScriptedHttpServer failing([status, body](const auto &) {
+            return test::ScriptedResponse{.status = status, .body = body};
+        });
+        ScriptedProvider scripted;
+        scripted.behave({.metadata = {{u"token_endpoint"_s, failing.url().toString()}}});
+        const oidc::Provider provider(settingsFor(scripted));
+        const auto refused = provider.refresh(core::SecretBytes::copyOf("token"));
+        QVERIFY(!refused);
+        QCOMPARE(refused.error().code == ErrorCode::InvalidCredentials, isRefusal);
+        QCOMPARE(refused.error().message.endsWith(u"to use refresh tokens."), !isRefusal);
+    }
+
     void clientSecretIsSentInBodyIfProviderRequiresIt()
     {
         ScriptedProvider scripted;
