@@ -18,7 +18,7 @@ def commands_of(page):
 
 
 PREPARE, ENGINE, RIGHTS, AGENT, PROTECT, REQUEST = commands_of("database-users.md")
-MYSQL_SETUP, MYSQL_REQUEST = commands_of("reference/mysql.md")
+MYSQL_PROCEDURE, MYSQL_USER, MYSQL_ENGINE, MYSQL_REQUEST = commands_of("reference/mysql.md")
 CLOSE_CONNECTIONS, CONFIRM = commands_of("reference/database-users.md")
 SETTINGS = {"SB_RATE_LIMIT": "0", "SB_WORKER_JOBS_RECOVERY_INTERVAL": "1s"}
 

@@ -4,6 +4,7 @@
 import json
 import os
 import re
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -13,9 +14,10 @@ from pathlib import Path
 
 import conda
 import database_vault
-from database_site import CLOSE_CONNECTIONS, MYSQL_REQUEST, MYSQL_SETUP, PROTECT, REQUEST, RIGHTS, SETTINGS, DatabaseSite
-from harness import BIN, BUILD, DEADLINE_SECONDS, PATIENT_SERVER, kill, psql, run, sbctl, start, wait_for
-from mariadb import MariaDb
+from database_site import (CLOSE_CONNECTIONS, MYSQL_ENGINE, MYSQL_PROCEDURE, MYSQL_REQUEST, MYSQL_USER, PROTECT, REQUEST, RIGHTS, SETTINGS,
+                           DatabaseSite)
+from harness import BIN, BUILD, DEADLINE_SECONDS, PATIENT_SERVER, ProgramError, kill, psql, run, sbctl, start, wait_for
+from mariadb import MariaDb, MySql
 from openbao import OpenBao, program
 from postgres import Postgres
 
@@ -499,13 +501,49 @@ class InOpenBao(WithOpenBao, WithRealVault, unittest.TestCase):
 
 
 class InOpenBaoWithMariaDb(WithOpenBao, AnyDatabaseTests, unittest.TestCase):
-    SETUP = MYSQL_SETUP
+    SETUP = MYSQL_PROCEDURE + MYSQL_USER + MYSQL_ENGINE
     BEFORE_REVOKING = ""
     BROKEN_GRANT = ("ON shop.*", "ON missing.*")
 
     @classmethod
     def start_database(cls):
+        database = cls.new_database()
+        shutil.copy(database.certificate, f"{cls.directory}/ca.pem")
+        return database
+
+    @classmethod
+    def new_database(cls):
         return MariaDb()
+
+    def test_openbao_connects_only_with_tls(self):
+        other = MYSQL_ENGINE[MYSQL_ENGINE.index("bao write database/config"):MYSQL_ENGINE.index("bao write database/roles")]
+        other = other.replace("config/shop", "config/other")
+        self.assertIn("REQUIRE SSL", self.database.sql("SHOW CREATE USER openbao"))
+        # Only the setup's shell knew openbao's password.
+        self.database.sql("CREATE USER other IDENTIFIED BY 'Aa1-password' REQUIRE SSL")
+        other = "OPENBAO_PASSWORD=Aa1-password\n" + other.replace("username=openbao", "username=other")
+        self.shell(other)
+        without_ca = other.replace("config/other", "config/unverified").replace("tls_ca=@ca.pem", "")
+        with self.assertRaisesRegex(ProgramError, "Access denied"):
+            self.shell(without_ca)
+        self.shell(without_ca.replace("readTimeout=5s", "readTimeout=5s&tls=skip-verify"))
+
+    def test_the_setup_fails_until_the_procedure_can_close_connections(self):
+        database = self.new_database()
+        self.addCleanup(database.remove)
+        # Like Amazon RDS, which offers a procedure instead of the privilege.
+        database.sql(f"REVOKE {database.CONNECTION_ADMIN} ON *.* FROM dba; CREATE PROCEDURE mysql.rds_kill(thread bigint) KILL thread")
+
+        def set_up(procedure):
+            done = run(["bash", "-c", procedure + MYSQL_USER], self.environment("admin") | database.owner, code=None)
+            return done.returncode, done.stderr, database.sql("SELECT user FROM mysql.user WHERE user IN ('openbao', 'privilege_check')")
+
+        code, errors, users = set_up(MYSQL_PROCEDURE)
+        self.assertEqual((code, users), (1, ""), errors)
+        self.assertIn("ERROR 1095", errors)
+        code, errors, users = set_up(MYSQL_PROCEDURE.replace("KILL CONNECTION thread", "CALL mysql.rds_kill(thread)"))
+        self.assertEqual((code, users), (0, "openbao"), errors)
+        self.assertRegex(errors, "ERROR (2013|2026)")
 
     def test_the_documented_steps_give_working_mysql_session(self):
         request = self.approved(seconds=7200)
@@ -535,6 +573,7 @@ class InOpenBaoWithMariaDb(WithOpenBao, AnyDatabaseTests, unittest.TestCase):
             self.end(request)
             self.expect_failed_removal(request, user)
             self.assertRegex(self.agent_log(), "sys/leases/revoke/.*PROCESS")
+            self.assertIn("a missing privilege", self.shown(request)["database_users"][0]["text"])
         finally:
             self.database.sql("GRANT PROCESS ON *.* TO dba")
         self.expect_removed(request, user)
@@ -570,6 +609,12 @@ class InOpenBaoWithMariaDb(WithOpenBao, AnyDatabaseTests, unittest.TestCase):
             self.assertRegex(self.agent_log(), "sys/leases/revoke/.*invalid connection")
         self.expect_removed(request, user)
         self.assertNotEqual(session.wait(DEADLINE_SECONDS), 0)
+
+
+class InOpenBaoWithMySql(InOpenBaoWithMariaDb):
+    @classmethod
+    def new_database(cls):
+        return MySql(conda.installed(f"{BUILD}/tests", "mysql-8.4", "mysql-server=8.4", "mysql-client=8.4"))
 
 
 class InOpenBaoWithPostgres18(InOpenBao):
