@@ -2454,6 +2454,11 @@ CREATE TABLE request_reminders (
     reminded_user_ids uuid[] DEFAULT '{}'::uuid[] NOT NULL
 );
 
+CREATE UNLOGGED TABLE rewind_marker (
+    audit_events_oid oid NOT NULL,
+    written_by xid DEFAULT (pg_current_xact_id())::xid NOT NULL
+);
+
 CREATE TABLE roles (
     id uuid DEFAULT gen_random_uuid() NOT NULL,
     name text NOT NULL,
@@ -3034,6 +3039,9 @@ ALTER TABLE ONLY request_comments
 
 ALTER TABLE ONLY request_reminders
     ADD CONSTRAINT request_reminders_pkey PRIMARY KEY (request_id);
+
+ALTER TABLE ONLY rewind_marker
+    ADD CONSTRAINT rewind_marker_pkey PRIMARY KEY (audit_events_oid);
 
 ALTER TABLE ONLY roles
     ADD CONSTRAINT roles_name_key UNIQUE (name);

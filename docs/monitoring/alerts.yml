@@ -30,6 +30,22 @@ groups:
           summary: "PostgreSQL's disk is full"
           description: "Calls that write to the database will fail with 503 until you free up space. Existing data is safe. No restart is needed."
 
+      - alert: SecretBrokerDatabaseRewound
+        expr: max(sb_database_rewinds{kind="certain"}) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: "The database went back to an earlier state"
+          description: "The server has closed all open requests and logins. Anything revoked in the lost period is active again. Follow “After a restore” in backup.md."
+
+      - alert: SecretBrokerDatabaseMayBeRewound
+        expr: max(sb_database_rewinds{kind="possible"}) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "The database may have gone back to an earlier state"
+          description: "It was recovered, promoted or copied while no server was running. After a power failure, nothing is needed. If data was lost, stop all servers, run “sb-server recover”, and follow “After a restore” in backup.md."
+
       - alert: SecretBrokerErrors
         expr: sum by (instance) (rate(sb_http_requests_total{status=~"5.."}[5m])) / sum by (instance) (rate(sb_http_requests_total[5m])) > 0.02
         for: 5m

@@ -534,6 +534,35 @@ tests:
             exp_annotations: *refused
 
   - interval: 1m
+    name: a possible rewind until a recovery, and later a certain one
+    input_series:
+      - series: 'sb_database_rewinds{instance="a", kind="possible"}'
+        values: '1x10 0x15'
+      - series: 'sb_database_rewinds{instance="a", kind="certain"}'
+        values: '0x15 1x10'
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: SecretBrokerDatabaseMayBeRewound
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: "The database may have gone back to an earlier state"
+              description: "It was recovered, promoted or copied while no server was running. After a power failure, nothing is needed. If data was lost, stop all servers, run “sb-server recover”, and follow “After a restore” in backup.md."
+      - eval_time: 5m
+        alertname: SecretBrokerDatabaseRewound
+        exp_alerts: []
+      - eval_time: 20m
+        alertname: SecretBrokerDatabaseMayBeRewound
+        exp_alerts: []
+      - eval_time: 20m
+        alertname: SecretBrokerDatabaseRewound
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: "The database went back to an earlier state"
+              description: "The server has closed all open requests and logins. Anything revoked in the lost period is active again. Follow “After a restore” in backup.md."
+
+  - interval: 1m
     name: an emergency until its review is closed
     input_series:
       - series: 'sb_emergency_reviews_open{instance="a"}'

@@ -89,7 +89,8 @@ QStringList abilitiesFrom(ObjectReader &reader)
     if (accepted.contains(u"undo"_s) && reported.contains(u"remove"_s) &&
         reported.contains(u"undo"_s))
         accepted << api::anyNamesAbility.toString();
-    accepted << u"inspect"_s << u"discover_unnamed"_s << api::databaseUsersAbility.toString();
+    accepted << u"bases"_s << u"inspect"_s << u"discover_unnamed"_s
+             << api::databaseUsersAbility.toString();
     for (const QString &ability : reported) {
         if (accepted.contains(ability) && !known.contains(ability))
             known.append(ability);

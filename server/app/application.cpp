@@ -23,6 +23,7 @@
 #include "server/kms/previous_key_kms.h"
 #include "server/kms/vault_transit_kms.h"
 #include "server/maintenance/recovery.h"
+#include "server/maintenance/rewind_watch.h"
 #include "server/maintenance/routes.h"
 #include "server/maintenance/sweepers.h"
 #include "server/notifications/notification_delivery.h"
@@ -113,6 +114,7 @@ private:
     config::ServerConfig m_config;
     crypto::SystemRandom m_random;
     storage::Database m_database;
+    services::RewindWatch m_rewindWatch{m_database};
     storage::Migrator m_migrator;
     ChangeSignal m_changes;
     metrics::Metrics m_metrics;
@@ -144,7 +146,8 @@ private:
 };
 
 Application::Parts::Parts(Application &owner, config::ServerConfig config)
-    : m_owner(owner), m_config(std::move(config)), m_database(databaseOptions(m_config)),
+    : m_owner(owner), m_config(std::move(config)),
+      m_database(databaseOptions(m_config), &m_rewindWatch),
       m_migrator(m_database, storage::embeddedMigrations()), m_changes(databaseOptions(m_config)),
       m_unitOfWork(m_database, m_auditLog, &m_changes, services::beginRuleChange),
       m_users(m_unitOfWork),
@@ -212,6 +215,9 @@ Result<void> Application::Parts::start()
                                                 .observer = m_changes,
                                                 .metricsText = [this] { return metricsText(); }},
                                      std::move(*fingerprints));
+    // Without its sweeper, the watch would hold on to an event until that is archived.
+    if (m_config.hasPeriodicWork)
+        m_rewindWatch.checkAtStart();
     if (const auto made = makeFirstAdmin(); !made)
         return made;
     m_services->workflowAdmin.notifyByDefault(sweepers::systemCall());
@@ -407,6 +413,7 @@ void Application::Parts::startSweepers()
     addDiscoverSchedule(all, set.jobAdmin, m_config.discoverTargets,
                         times.discover.value_or(std::chrono::hours(1)));
     addHousekeeping(all, m_unitOfWork);
+    m_rewindWatch.addSweeper(all);
     all.list.push_back(std::make_unique<sweepers::SigningSecretWatch>(
         m_unitOfWork,
         set.fingerprints.ofSigningSecrets(m_config.jwtSecret, m_config.jwtSecretPrevious)));

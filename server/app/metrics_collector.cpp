@@ -87,7 +87,9 @@ void MetricsCollector::collect()
              .auditRows = static_cast<double>(figures.auditRows),
              .openReviews = static_cast<double>(figures.openReviews),
              .overdueDatabaseUsers = static_cast<double>(figures.overdueDatabaseUsers),
-             .overdueSecrets = static_cast<double>(m_totals.overdueSecrets)});
+             .overdueSecrets = static_cast<double>(m_totals.overdueSecrets),
+             .certainRewinds = static_cast<double>(figures.rewinds.certain),
+             .possibleRewinds = static_cast<double>(figures.rewinds.possible)});
     } catch (const std::exception &error) {
         qCWarning(metricsLog, "cannot read metrics: %s", error.what());
         m_metrics.countStatsFailure();

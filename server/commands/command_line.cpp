@@ -284,13 +284,13 @@ static const QString wholeHelp = uR"(sb-server - the Secret Broker server
       was taken. Closes any open requests, timed access, logins, invitations and
       enrollment tokens. Use --keep-open only if no server has run since the backup. The
       database must be empty, unless you pass --replace, which restores into a new
-      database and keeps the old one under another name. Connects as the owner, like
-      migrate. If you set DATABASE_URL, specify the server's role with --app-role.
-      Requires pg_restore and psql.
+      database and keeps the old one under another name. Credentials that were revoked
+      since the backup then stay revoked. Connects as the owner, like migrate. If you set
+      DATABASE_URL, specify the server's role with --app-role. Requires pg_restore and psql.
 
   sb-server recover [--new-key [--yes]] [--env-file FILE] [--service-user USER]
       Close all open items, as restore does. Run it after a point-in-time recovery or a
-      snapshot rollback, before starting a server. With --new-key, it stops using the
+      snapshot rollback, with all servers stopped. With --new-key, it stops using the
       key service's lost key and also deletes all second factors and Argo CD servers. It
       lists them and asks for confirmation unless you pass --yes. Connects as the owner,
       like migrate.

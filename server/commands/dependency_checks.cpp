@@ -91,10 +91,10 @@ void checkReplication(CheckReport &report, const storage::Database &database)
     const bool hasSeveralHosts =
         storage::conninfoValue(database.options().url, u"host"_s).contains(u',');
     if (!row.flag("waits"_L1) && (hasSeveralHosts || row.flag("has_replica"_L1)))
-        report.warn(
-            u"replication"_s,
-            u"Replication is not synchronous, so an old value could overwrite a newer one after a "
-            u"failover. Set synchronous_standby_names and synchronous_commit = on."_s);
+        report.warn(u"replication"_s,
+                    u"Replication is not synchronous, so a failover can lose recent changes and "
+                    u"close all open "
+                    u"requests. Set synchronous_standby_names and synchronous_commit = on."_s);
 }
 
 /// Checks that all servers of this database accept each other's logins.

@@ -84,17 +84,56 @@ void printEnded(const storage::EndedWork &ended)
          countText(ended.enrollments, u"enrollment token"_s)})));
 }
 
+QString textOf(const storage::LostRevocation &lost)
+{
+    using enum storage::Revoked;
+    const QString name = core::quoted(lost.name);
+    switch (lost.what) {
+    case User:
+        return u"Disabled %1."_s.arg(lost.name);
+    case Password:
+        return u"Cleared the password of %1. To set a new one, run: sbctl user set-password"_s.arg(
+            lost.name);
+    case Token:
+        return u"Revoked the API token %1."_s.arg(name);
+    case Trust:
+        return u"Deleted the trust %1."_s.arg(name);
+    case ScimToken:
+        return u"Revoked the SCIM token %1."_s.arg(name);
+    case Agent:
+        return u"Revoked the agent %1."_s.arg(name);
+    case AgentSecret:
+        break;
+    }
+    return u"Cleared the secret of the agent %1. To create a new one, run: sbctl agent rotate"_s
+        .arg(name);
+}
+
+void printRevokedAgain(const std::vector<storage::LostRevocation> &revoked)
+{
+    if (revoked.empty())
+        return;
+    print(u"These credentials were revoked or replaced after the backup:"_s);
+    for (const storage::LostRevocation &lost : revoked)
+        print(u"  "_s + textOf(lost));
+    if (std::ranges::any_of(revoked, [](const storage::LostRevocation &lost) {
+            return lost.what == storage::Revoked::User || lost.what == storage::Revoked::Password;
+        }))
+        print(
+            u"If no administrator can log in, create one with: sb-server user add --role admin --email EMAIL"_s);
+}
+
 void printRecovered(const services::Recovered &recovered)
 {
+    printRevokedAgain(recovered.revokedAgain);
     if (!recovered.ended) {
         print(u"Kept open requests and logins because --keep-open was specified."_s);
         return;
     }
     printEnded(*recovered.ended);
     if (recovered.lastEventAt)
-        print(u"The database has no records after %1. Anything revoked since then is active again. "
-              u"Follow “After a restore” in docs/backup.md."_s.arg(
-                  QString::fromLatin1(core::toTextTs(*recovered.lastEventAt))));
+        print(u"Records after %1 are lost. Follow “After a restore” in docs/backup.md."_s.arg(
+            QString::fromLatin1(core::toTextTs(*recovered.lastEventAt))));
 }
 
 /// Returns a message that explains which key is missing from the settings, and how to avoid needing
@@ -217,6 +256,7 @@ int runRecover(const CommandLine &line)
     if (line.takesNewKey)
         return takeNewKey(line, settings, *database, hasOwnSettings);
     printRecovered(services::Recovery(*database).recover(sweepers::systemCall()));
+    print(u"Anything revoked in the lost period is active again."_s);
     return exit_codes::done;
 }
 

@@ -122,6 +122,9 @@ EventPosition EventFeed::newest()
     noteChange();
     const std::lock_guard lock(m_mutex);
     refresh();
+    // The cache is ahead of a database that has gone back to an earlier state.
+    if (m_unitOfWork.readOnce(storage::audit_stream::horizon) < m_end)
+        resetCache();
     return m_end;
 }
 

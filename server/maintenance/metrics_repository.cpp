@@ -74,7 +74,8 @@ DatabaseMetrics stats::read(Transaction &tx)
             .oldestNotification = waiting.integer("oldest"_L1),
             .auditRows = tx.queryRow(estimateAuditRows).value().integer("rows"_L1),
             .openReviews = tx.queryRow(countReviews).value().integer("how_many"_L1),
-            .overdueDatabaseUsers = tx.queryRow(countDatabaseUsers).value().integer("how_many"_L1)};
+            .overdueDatabaseUsers = tx.queryRow(countDatabaseUsers).value().integer("how_many"_L1),
+            .rewinds = rewinds::countRecent(tx)};
 }
 
 TableTotals stats::readTotals(Transaction &tx)

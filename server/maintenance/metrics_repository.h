@@ -1,6 +1,7 @@
 // Row counts for metrics.
 #pragma once
 
+#include "server/maintenance/rewind_repository.h"
 #include "server/platform/database/transaction.h"
 
 #include <optional>
@@ -40,6 +41,7 @@ struct DatabaseMetrics
     std::int64_t openReviews = 0;
     /// Temporary database users whose removal is overdue.
     std::int64_t overdueDatabaseUsers = 0;
+    RecentRewinds rewinds = {};
 };
 
 /// Metrics that require full table scans.

@@ -3,7 +3,9 @@
 // is still open.
 #pragma once
 
+#include "server/maintenance/lost_revocation_repository.h"
 #include "server/maintenance/recovery_repository.h"
+#include "server/maintenance/rewind_repository.h"
 #include "server/platform/transactions/unit_of_work.h"
 
 namespace sb::services {
@@ -13,6 +15,7 @@ struct Recovered
     /// Absent if the restore keeps the open work.
     std::optional<storage::EndedWork> ended = {};
     std::optional<core::Timestamp> lastEventAt = {};
+    std::vector<storage::LostRevocation> revokedAgain = {};
 };
 
 /// What is lost along with the key, in addition to the open work.
@@ -25,7 +28,7 @@ struct KeyLosses
 /// Returns why no server may use this database yet, or an empty string.
 [[nodiscard]] QString unfinishedRestoreFault(const storage::Database &database);
 
-/// Requires a connection as the table owner, and a current schema.
+/// Requires a current schema. `finishRestore` and `giveUpKey` need a connection as the table owner.
 class Recovery
 {
 public:
@@ -38,6 +41,15 @@ public:
     /// Closes all open work in a database that was restored some other way, such as from a snapshot
     /// of its machine.
     [[nodiscard]] Recovered recover(const domain::CallContext &system) const;
+    /// Like `recover`, but only if rewinds::hasLostEvent() still holds once no other server is
+    /// recovering. Returns whether it did.
+    [[nodiscard]] bool recoverIfLost(const domain::CallContext &system,
+                                     const storage::SeenEvent &read,
+                                     const std::optional<QUuid> &written) const;
+    /// Closes the approved changes that nothing would stop from overwriting a newer value, in case
+    /// they have already run (invariant S19). Returns nullopt if the rewind marker is in place.
+    [[nodiscard]] std::optional<storage::EndedWork>
+    endUnprotectedChanges(const domain::CallContext &system) const;
 
     [[nodiscard]] KeyLosses keyLosses() const;
     /// Deletes everything that depends on the lost key. The next server to start uses its

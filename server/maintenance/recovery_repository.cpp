@@ -2,6 +2,7 @@
 
 #include "server/platform/database/connection.h"
 #include "server/platform/database/database.h"
+#include "server/platform/database/id_array.h"
 
 namespace sb::storage {
 
@@ -30,6 +31,43 @@ int endAllLogins(Transaction &tx)
 
     const int sessions = tx.execute(endSessions);
     return sessions + tx.execute(endPipelineLogins);
+}
+
+/// Expires open requests, ends their jobs and deletes their values. Without `only`, an SQL array of
+/// requests, this also covers the jobs and values that belong to no open request.
+EndedWork endRequests(Transaction &tx, const QString &reason, bool hasLostWrites,
+                      const std::optional<QString> &only)
+{
+    static const QString expireRequests = uR"(
+        UPDATE access_requests r
+        SET status = 'expired', finished_at = now(), expires_at = least(r.expires_at, now()), failure_reason = ?,
+            (outcome, version_before) = (
+                SELECT CASE WHEN r.type = 'patch' AND (?::boolean OR bool_or(j.handed_out)) THEN 'unknown' END,
+                       max(nullif(j.write_version, '')) FILTER (WHERE NOT j.unrecorded)
+                FROM sync_jobs j WHERE j.request_id = r.id)
+        FROM (SELECT id, status FROM access_requests WHERE status IN ('pending', 'approved')) AS was
+        WHERE r.id = was.id AND r.status IN ('pending', 'approved') AND (:only::uuid[] IS NULL OR r.id = ANY (:only))
+        RETURNING r.id, was.status)"_s;
+    static const QString expireJobs = uR"(
+        UPDATE sync_jobs SET status = 'expired', finished_at = now(), claim_expires_at = NULL
+        WHERE status IN ('queued', 'claimed') AND (:only::uuid[] IS NULL OR request_id = ANY (:only)))"_s;
+    static const QString shredValues = uR"(
+        WITH shredded AS (
+            UPDATE secret_wraps SET encrypted_value = NULL, nonce = NULL, data_key_ciphertext = NULL, shredded_at = now()
+            WHERE shredded_at IS NULL AND (:only::uuid[] IS NULL OR request_id = ANY (:only))
+            RETURNING id, request_id, key_name, consumed_by_user)
+        SELECT id, request_id, key_name FROM shredded WHERE consumed_by_user IS NULL)"_s;
+
+    EndedWork ended;
+    for (const auto rows = tx.query(expireRequests, {reason, hasLostWrites, {"only", only}});
+         const Row &row : rows)
+        ended.requests.push_back({.id = row.uuid("id"_L1), .statusBefore = row.text("status"_L1)});
+    tx.execute(expireJobs, {{"only", only}});
+    for (const auto rows = tx.query(shredValues, {{"only", only}}); const Row &row : rows)
+        ended.values.push_back({.id = row.uuid("id"_L1),
+                                .requestId = row.uuid("request_id"_L1),
+                                .keyName = row.text("key_name"_L1)});
+    return ended;
 }
 
 } // namespace
@@ -68,13 +106,6 @@ std::optional<RestoreMark> recovery::takeMark(Transaction &tx, Connection &conne
                        .lastEventAt = row.optionalTime("last_event_at"_L1)};
 }
 
-std::optional<core::Timestamp> recovery::lastEventTime(Transaction &tx)
-{
-    static const QString findLast = u"SELECT sb_us(max(occurred_at)) AS at FROM audit_events"_s;
-
-    return tx.queryRow(findLast).value().optionalTime("at"_L1);
-}
-
 bool recovery::isServerConnected(Transaction &tx)
 {
     static const QString findServer =
@@ -85,23 +116,6 @@ bool recovery::isServerConnected(Transaction &tx)
 
 EndedWork recovery::endOpenWork(Transaction &tx, const QString &reason, bool hasLostWrites)
 {
-    static const QString expireRequests = uR"(
-        UPDATE access_requests r
-        SET status = 'expired', finished_at = now(), expires_at = least(r.expires_at, now()), failure_reason = ?,
-            (outcome, version_before) = (
-                SELECT CASE WHEN r.type = 'patch' AND (?::boolean OR bool_or(j.handed_out)) THEN 'unknown' END,
-                       max(nullif(j.write_version, '')) FILTER (WHERE NOT j.unrecorded)
-                FROM sync_jobs j WHERE j.request_id = r.id)
-        FROM (SELECT id, status FROM access_requests WHERE status IN ('pending', 'approved')) AS was
-        WHERE r.id = was.id AND r.status IN ('pending', 'approved')
-        RETURNING r.id, was.status)"_s;
-    static const QString expireJobs = uR"(
-        UPDATE sync_jobs SET status = 'expired', finished_at = now(), claim_expires_at = NULL WHERE status IN ('queued', 'claimed'))"_s;
-    static const QString shredValues = uR"(
-        WITH shredded AS (
-            UPDATE secret_wraps SET encrypted_value = NULL, nonce = NULL, data_key_ciphertext = NULL, shredded_at = now()
-            WHERE shredded_at IS NULL RETURNING id, request_id, key_name, consumed_by_user)
-        SELECT id, request_id, key_name FROM shredded WHERE consumed_by_user IS NULL)"_s;
     static const QString stopAccesses = uR"(
         UPDATE running_accesses SET is_stopped = true, ends_at = clock_timestamp() RETURNING request_id)"_s;
     static const QString endInvitations = uR"(
@@ -109,20 +123,25 @@ EndedWork recovery::endOpenWork(Transaction &tx, const QString &reason, bool has
     static const QString endEnrollments = uR"(
         UPDATE agents SET enrollment_until = now() WHERE enrolled_at IS NULL AND enrollment_until > now())"_s;
 
-    EndedWork ended;
-    for (const auto rows = tx.query(expireRequests, {reason, hasLostWrites}); const Row &row : rows)
-        ended.requests.push_back({.id = row.uuid("id"_L1), .statusBefore = row.text("status"_L1)});
-    tx.execute(expireJobs);
-    for (const Row &row : tx.query(shredValues))
-        ended.values.push_back({.id = row.uuid("id"_L1),
-                                .requestId = row.uuid("request_id"_L1),
-                                .keyName = row.text("key_name"_L1)});
+    EndedWork ended = endRequests(tx, reason, hasLostWrites, std::nullopt);
     for (const Row &row : tx.query(stopAccesses))
         ended.accesses.push_back(row.uuid("request_id"_L1));
     ended.logins = endAllLogins(tx);
     ended.invitations = tx.execute(endInvitations);
     ended.enrollments = tx.execute(endEnrollments);
     return ended;
+}
+
+EndedWork recovery::endChanges(Transaction &tx, const QString &reason,
+                               const std::vector<QUuid> &ids)
+{
+    static const QString addMembers = uR"(
+        SELECT ARRAY(SELECT id FROM access_requests
+                     WHERE status = 'approved'
+                       AND (id = ANY (:ids::uuid[]) OR set_id IN (SELECT set_id FROM access_requests WHERE id = ANY (:ids))))::text AS ids)"_s;
+
+    return endRequests(tx, reason, true,
+                       tx.queryRow(addMembers, {{"ids", arrayOf(ids)}}).value().text("ids"_L1));
 }
 
 std::vector<KeyUser> recovery::listSecondFactors(Transaction &tx)

@@ -62,13 +62,16 @@ void begin(Transaction &tx);
 /// connection of `tx`.
 [[nodiscard]] std::optional<RestoreMark> takeMark(Transaction &tx, Connection &connection);
 
-[[nodiscard]] std::optional<core::Timestamp> lastEventTime(Transaction &tx);
 [[nodiscard]] bool isServerConnected(Transaction &tx);
 
 /// Closes all open work, and expires each open request with `reason`. If `hasLostWrites` is true,
 /// the outcome of every open change is recorded as unknown. Otherwise, a change's outcome is only
 /// unknown if an agent has fetched its values.
 [[nodiscard]] EndedWork endOpenWork(Transaction &tx, const QString &reason, bool hasLostWrites);
+/// Like `endOpenWork` after lost writes, but only closes these approved changes and the approved
+/// members of their sets.
+[[nodiscard]] EndedWork endChanges(Transaction &tx, const QString &reason,
+                                   const std::vector<QUuid> &ids);
 
 [[nodiscard]] std::vector<KeyUser> listSecondFactors(Transaction &tx);
 [[nodiscard]] std::vector<KeyUser> listArgocdServers(Transaction &tx);

@@ -173,8 +173,8 @@ ApiResult<FetchedWrap> fetchedWrap(const HttpResponse &response)
 }
 
 /// What this client can do beyond the first version of the protocol.
-const QStringList agentAbilities{u"versions"_s, u"generate"_s,         u"remove"_s,
-                                 u"undo"_s,     u"discover_unnamed"_s, u"any_names"_s};
+const QStringList agentAbilities{u"versions"_s,         u"generate"_s,  u"remove"_s, u"undo"_s,
+                                 u"discover_unnamed"_s, u"any_names"_s, u"bases"_s};
 
 void writeStores(JsonWriter &json, const std::vector<ServedStore> &stores)
 {

@@ -8,6 +8,7 @@ namespace {
 
 constexpr AuditAction namedActions[] = {
     {u"agent.auth", u"Sign in as agent"},
+    {u"agent.clear_secret", u"Clear agent secret"},
     {u"agent.enroll", u"Enroll agent"},
     {u"agent.looks_alike", u"Detect similar agent name"},
     {u"agent.mint", u"Create agent"},
@@ -31,6 +32,7 @@ constexpr AuditAction namedActions[] = {
     {u"auth.token", u"Use API token"},
     {u"auth.trust_login", u"Sign in as pipeline"},
     {u"database.new_key", u"Abandon lost key"},
+    {u"database.possible_rewind", u"Detect possible database rewind"},
     {u"database.restore", u"Restore database"},
     {u"database_user.confirm_removal", u"Confirm removal of database user"},
     {u"database_user.create", u"Create temporary database user"},
@@ -129,6 +131,7 @@ constexpr AuditAction namedActions[] = {
     {u"trust.create", u"Create trust"},
     {u"trust.delete", u"Remove trust"},
     {u"user.accept_invitation", u"Accept invitation"},
+    {u"user.clear_password", u"Clear user's password"},
     {u"user.create", u"Create user"},
     {u"user.deprovision", u"Remove user via SCIM"},
     {u"user.disable", u"Disable user"},

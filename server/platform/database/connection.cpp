@@ -11,6 +11,7 @@
 
 #include <QLoggingCategory>
 #include <QRegularExpression>
+#include <QScopedValueRollback>
 #include <QSqlDriver>
 #include <QSqlError>
 #include <QSqlResult>
@@ -124,8 +125,8 @@ std::vector<const SqlValue *> inOrder(const QStringList &parameters,
 } // namespace
 
 Connection::Connection(const DatabaseOptions &options, QString name,
-                       std::shared_ptr<ConnectionCounters> counters)
-    : m_options(options), m_name(std::move(name)), m_counters(std::move(counters))
+                       std::shared_ptr<ConnectionCounters> counters, ConnectionWatch *watch)
+    : m_options(options), m_name(std::move(name)), m_counters(std::move(counters)), m_watch(watch)
 {}
 
 Connection::~Connection()
@@ -208,6 +209,12 @@ int Connection::announcedBackend() const
 
 void Connection::ensureOpen()
 {
+    // Reconnecting would call the watch from within itself.
+    if (m_isWithWatch) {
+        if (isLost())
+            throw StorageError(QString(), u"the connection was lost"_s);
+        return;
+    }
     const auto age = std::chrono::steady_clock::now() - m_openedAt;
     // Limit the number of prepared statements, because each combination of a list's filters adds
     // another one.
@@ -217,6 +224,19 @@ void Connection::ensureOpen()
         return;
     close();
     open();
+    if (m_watch)
+        showToWatch();
+}
+
+void Connection::showToWatch()
+{
+    const QScopedValueRollback isWithWatch(m_isWithWatch, true);
+    try {
+        m_watch->opened();
+    } catch (...) {
+        close();
+        throw;
+    }
 }
 
 void Connection::open()
@@ -344,11 +364,14 @@ QueryResult Connection::runAlone(const QString &sql, std::span<const SqlValue> v
     return onLiveConnection([&] { return run(sql, values); });
 }
 
-void Connection::commit()
+void Connection::commit(const QUuid &lastAuditEvent)
 {
     ++m_counters->roundTrips;
-    if (m_database.commit())
+    if (m_database.commit()) {
+        if (m_watch && !lastAuditEvent.isNull())
+            m_watch->committed(lastAuditEvent);
         return;
+    }
     const StorageError error = errorOf(m_database.lastError());
     // If an earlier statement failed, PostgreSQL turns the commit into a rollback without reporting
     // an error.

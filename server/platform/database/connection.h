@@ -28,7 +28,8 @@ public:
     /// `name` must be unique in the process. Does not connect yet.
     Connection(
         const DatabaseOptions &options, QString name,
-        std::shared_ptr<ConnectionCounters> counters = std::make_shared<ConnectionCounters>());
+        std::shared_ptr<ConnectionCounters> counters = std::make_shared<ConnectionCounters>(),
+        ConnectionWatch *watch = nullptr);
     Connection(const Connection &) = delete;
     Connection &operator=(const Connection &) = delete;
     ~Connection();
@@ -49,8 +50,8 @@ public:
     /// Runs a statement that changes nothing, outside a transaction.
     QueryResult runAlone(const QString &sql, std::span<const SqlValue> values);
 
-    /// Ends the transaction. Throws StorageError.
-    void commit();
+    /// Ends the transaction. `lastAuditEvent` is null if it wrote none. Throws StorageError.
+    void commit(const QUuid &lastAuditEvent);
 
     [[nodiscard]] bool isLost() const;
     /// Queries the ID of the PostgreSQL process that serves this connection, without using a
@@ -90,6 +91,7 @@ private:
 
     template <typename Work> auto onLiveConnection(const Work &work);
     void open();
+    void showToWatch();
     void drop();
     [[nodiscard]] pg_conn *handle() const;
     [[nodiscard]] Prepared &prepared(const QString &sql);
@@ -98,6 +100,8 @@ private:
     const DatabaseOptions &m_options;
     QString m_name;
     std::shared_ptr<ConnectionCounters> m_counters;
+    ConnectionWatch *m_watch;
+    bool m_isWithWatch = false;
     QSqlDatabase m_database;
     /// Prepared statements, keyed by their SQL.
     std::unordered_map<QString, Prepared> m_prepared;

@@ -140,7 +140,10 @@ QByteArray sessionStatements(const DatabaseOptions &options)
         if (!chosen.contains(QLatin1StringView(name), Qt::CaseInsensitive))
             statements += "SET " + name + " = '" + value + "';";
     }
-    return statements;
+    // A crash must not lose a commit that we have acknowledged. The server would take that for a
+    // rewound database, and close all open work.
+    return statements + "SELECT set_config('synchronous_commit', 'local', false) "
+                        "WHERE current_setting('synchronous_commit') = 'off';";
 }
 
 void applyConninfo(const DatabaseOptions &options, QSqlDatabase &database)

@@ -19,7 +19,8 @@ thread_local std::unordered_map<quint64, std::unique_ptr<Connection>> connection
 
 } // namespace
 
-Database::Database(DatabaseOptions options) : m_options(std::move(options)), m_id(++databaseCount)
+Database::Database(DatabaseOptions options, ConnectionWatch *watch)
+    : m_options(std::move(options)), m_watch(watch), m_id(++databaseCount)
 {}
 
 Database::~Database()
@@ -32,7 +33,7 @@ Connection &Database::connection() const
     auto &mine = connections[m_id];
     if (!mine)
         mine = std::make_unique<Connection>(
-            m_options, u"sb_"_s + QString::number(++connectionCount), m_counters);
+            m_options, u"sb_"_s + QString::number(++connectionCount), m_counters, m_watch);
     return *mine;
 }
 

@@ -9,6 +9,7 @@
 #include <memory>
 
 #include <QString>
+#include <QUuid>
 
 namespace sb::storage {
 
@@ -46,10 +47,27 @@ struct ConnectionCounters
     std::atomic<quint64> roundTrips = 0;
 };
 
+/// Follows what happens on a database's connections. Called on the connection's own thread.
+class ConnectionWatch
+{
+public:
+    ConnectionWatch() = default;
+    ConnectionWatch(const ConnectionWatch &) = delete;
+    ConnectionWatch &operator=(const ConnectionWatch &) = delete;
+    virtual ~ConnectionWatch() = default;
+
+    /// Called before anything else uses a new connection. May run transactions on it, or throw
+    /// StorageError to refuse it.
+    virtual void opened() = 0;
+    /// Called after a commit that wrote audit events, with the last of them.
+    virtual void committed(const QUuid &auditEventId) = 0;
+};
+
 class Database
 {
 public:
-    explicit Database(DatabaseOptions options);
+    /// `watch` must outlive all use of the connections.
+    explicit Database(DatabaseOptions options, ConnectionWatch *watch = nullptr);
     Database(const Database &) = delete;
     Database &operator=(const Database &) = delete;
     ~Database();
@@ -73,6 +91,7 @@ public:
 
 private:
     DatabaseOptions m_options;
+    ConnectionWatch *m_watch;
     quint64 m_id;
     /// Shared, because connections may briefly outlive the database when their threads end.
     std::shared_ptr<ConnectionCounters> m_counters = std::make_shared<ConnectionCounters>();

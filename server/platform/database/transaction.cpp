@@ -116,9 +116,9 @@ void Transaction::commit()
     if (!std::exchange(m_isOpen, false))
         return;
     if (!m_isJoined && m_access != Access::OneSelect)
-        m_connection.commit();
+        m_connection.commit(m_lastAuditEvent);
     else if (m_isJoined && m_access == Access::ReadWrite)
-        m_connection.enclosing()->keepPart();
+        m_connection.enclosing()->keepPart(m_lastAuditEvent);
 }
 
 EnclosingTransaction::EnclosingTransaction(Connection &connection, FailedPart failedPart)
@@ -140,8 +140,10 @@ void EnclosingTransaction::beginPart()
         m_connection.run(u"SAVEPOINT sb_part"_s);
 }
 
-void EnclosingTransaction::keepPart()
+void EnclosingTransaction::keepPart(const QUuid &lastAuditEvent)
 {
+    if (!lastAuditEvent.isNull())
+        m_transaction.noteAuditEvent(lastAuditEvent);
     if (m_failedPart == FailedPart::UndoesItself)
         m_connection.run(u"RELEASE SAVEPOINT sb_part"_s);
 }

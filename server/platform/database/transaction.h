@@ -16,6 +16,7 @@
 #include <vector>
 
 #include <QString>
+#include <QUuid>
 
 namespace sb::domain {
 struct CallContext;
@@ -93,6 +94,8 @@ public:
 
     [[nodiscard]] bool isCallerRead() const { return m_isCallerRead; }
 
+    void noteAuditEvent(const QUuid &id) { m_lastAuditEvent = id; }
+
     /// Returns whether this is a part of an enclosing transaction, which makes the final commit.
     [[nodiscard]] bool isJoined() const { return m_isJoined; }
 
@@ -102,6 +105,7 @@ private:
     Connection &m_connection;
     Access m_access;
     const domain::CallContext *m_call = nullptr;
+    QUuid m_lastAuditEvent;
     bool m_isJoined;
     bool m_isCallerRead = false;
     bool m_isOpen = true;
@@ -129,7 +133,7 @@ private:
     friend Transaction;
 
     void beginPart();
-    void keepPart();
+    void keepPart(const QUuid &lastAuditEvent);
     void undoPart();
 
     Connection &m_connection;

@@ -60,6 +60,8 @@ struct DatabaseStats
     double openReviews = 0;
     double overdueDatabaseUsers = 0;
     double overdueSecrets = 0;
+    double certainRewinds = 0;
+    double possibleRewinds = 0;
 };
 
 class Metrics

@@ -88,6 +88,9 @@ Metrics::DatabaseSeries::DatabaseSeries(prometheus::Registry &registry)
       agents(gauges(registry, "sb_agents", "Agents by state.")),
       stores(gauges(registry, "sb_stores", "Secret stores by health.")),
       secrets(gauges(registry, "sb_discovered_secrets", "Discovered secrets by state.")),
+      rewinds(gauges(registry, "sb_database_rewinds",
+                     "Times in the last 24 hours that the database went back to an earlier state, "
+                     "or may have.")),
       openReviews(gauges(registry, "sb_emergency_reviews_open",
                          "Emergency approvals that have not been reviewed yet.")
                       .Add({})),
@@ -126,6 +129,8 @@ void Metrics::DatabaseSeries::set(const DatabaseStats &figures)
     setAll(agents, m_previous.agents, now.agents, "status");
     setAll(stores, m_previous.stores, now.stores, "health");
     setAll(secrets, m_previous.secrets, now.secrets, "status");
+    rewinds.Add({{"kind", "certain"}}).Set(now.certainRewinds);
+    rewinds.Add({{"kind", "possible"}}).Set(now.possibleRewinds);
     openReviews.Set(now.openReviews);
     overdueDatabaseUsers.Set(now.overdueDatabaseUsers);
     overdueSecrets.Set(now.overdueSecrets);

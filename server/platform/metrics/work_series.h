@@ -40,6 +40,7 @@ struct Metrics::DatabaseSeries
     prometheus::Family<prometheus::Gauge> &agents;
     prometheus::Family<prometheus::Gauge> &stores;
     prometheus::Family<prometheus::Gauge> &secrets;
+    prometheus::Family<prometheus::Gauge> &rewinds;
     prometheus::Gauge &openReviews;
     prometheus::Gauge &overdueDatabaseUsers;
     prometheus::Gauge &overdueSecrets;

@@ -52,6 +52,9 @@ public:
 struct Sweepers
 {
     void add(const QString &name, std::chrono::milliseconds interval, std::function<Swept()> sweep);
+    /// Adds a sweeper that runs on every server.
+    void addShared(const QString &name, std::chrono::milliseconds interval,
+                   std::function<Swept()> sweep);
     /// Adds a sweeper that works in batches. `work` processes at most `max` items and returns how
     /// many. After a full batch, it runs again immediately.
     void addBatches(const QString &name, std::chrono::milliseconds interval,

@@ -14,18 +14,21 @@ namespace {
 const QString nameOfActor = u"coalesce(u.email, a.name, s.name) AS actor_display"_s;
 
 const RowInserts insertEvents(
-    u"INSERT INTO audit_events (actor, action, resource, status, correlation_id, metadata, api_request_id, call_uuid) VALUES "_s,
-    u"(?, ?, ?, ?, ?, ?::jsonb, ?, ?::uuid)"_s);
+    u"INSERT INTO audit_events (id, actor, action, resource, status, correlation_id, metadata, api_request_id, call_uuid) VALUES "_s,
+    u"(?, ?, ?, ?, ?, ?, ?::jsonb, ?, ?::uuid)"_s);
 
-std::vector<SqlValue> valuesOf(std::span<const api::AuditEvent> events)
+std::vector<SqlValue> valuesOf(Transaction &tx, std::span<const api::AuditEvent> events)
 {
     std::vector<SqlValue> values;
     for (const api::AuditEvent &event : events) {
         const QUuid correlation =
             event.correlationId.isNull() ? QUuid::createUuid() : event.correlationId;
         const auto call = event.callId.isNull() ? std::nullopt : std::optional(event.callId);
-        values.insert(values.end(), {event.actor, event.action, event.resource, event.status.text(),
-                                     correlation, jsonText(event.metadata), event.requestId, call});
+        const QUuid id = QUuid::createUuid();
+        tx.noteAuditEvent(id);
+        values.insert(values.end(),
+                      {id, event.actor, event.action, event.resource, event.status.text(),
+                       correlation, jsonText(event.metadata), event.requestId, call});
     }
     return values;
 }
@@ -47,7 +50,7 @@ api::AuditEvent auditEventFrom(const Row &row)
 
 void audit_events::insert(Transaction &tx, std::span<const api::AuditEvent> events)
 {
-    insertEvents.run(tx, valuesOf(events));
+    insertEvents.run(tx, valuesOf(tx, events));
 }
 
 std::optional<LoginRights>
@@ -57,7 +60,7 @@ audit_events::insertAndFindRights(Transaction &tx, std::span<const api::AuditEve
     static const QString findRights = u"SELECT * FROM sb_rights_of_login(?, ?)"_s;
 
     const std::array<SqlValue, 2> login{caller.sessionId, caller.tokenId};
-    return loginRightsFrom(insertEvents.runWith(tx, valuesOf(events), findRights, login));
+    return loginRightsFrom(insertEvents.runWith(tx, valuesOf(tx, events), findRights, login));
 }
 
 domain::Page<api::AuditEvent> audit_events::list(Transaction &tx, const AuditFilter &filter,

@@ -129,8 +129,9 @@ class Recovery(TrialTest):
         output = self.type(RESTORE)
         lost = re.findall(r"(?m)^  [\d-]+ [\d:]+ \S+  (.*)  by ada@example.org$", output)
         self.assertEqual([re.sub(r"\S+:app/db", "app/db", line) for line in lost],
-                         ["wrap.retrieve  app/db PASSWORD", "scim_token.revoke  provisioning", "user_role.revoke  approver leaver@example.org",
-                          "user.disable  leaver@example.org", "agent.revoke  trial"], output)
+                         ["wrap.retrieve  app/db PASSWORD", "user_role.revoke  approver leaver@example.org"], output)
+        self.assertIn("after the backup:\n  Revoked the agent “trial”.\n  Revoked the SCIM token “provisioning”.\n  Disabled leaver@example.org.\n",
+                      output)
         self.start_and_log_in()
         self.assertRegex(self.type("sbctl report known-values ben@example.org", exit_code=1),
                          "Requests and reveals between .* may have been lost in a restore")
@@ -266,7 +267,7 @@ class Recovery(TrialTest):
         output = self.type("sb-server doctor")
         self.assertNotIn("replication", output)
         self.assertRegex(output, "disk .*The database’s disk was not checked")
-        warning = "warn +replication *: .*an old value could overwrite a newer one"
+        warning = "warn +replication *: .*a failover can lose recent changes"
         self.sql("SELECT pg_create_physical_replication_slot('replica')")
         self.assertRegex(self.type("sb-server doctor"), warning)
         self.sql("SELECT pg_drop_replication_slot('replica')")

@@ -121,7 +121,7 @@ private Q_SLOTS:
             R"({"except_providers":["file"],"except_patches_of":["k8s"],"stores":[)"
             R"({"provider_type":"file","paused":"all"},{"provider_type":"k8s",)"
             R"("cluster_name":"eu","serves_scope":true,"paused":"patches"}],)"
-            R"("abilities":["versions","generate","remove","undo","discover_unnamed","any_names"]})"_ba);
+            R"("abilities":["versions","generate","remove","undo","discover_unnamed","any_names","bases"]})"_ba);
         const auto released = client::await<void>([&](QObject *context, auto callback) {
             fixture.api.release(claim, {.storeTrouble = u"vault is sealed"_s, .wroteNothing = true},
                                 context, callback);
@@ -210,7 +210,7 @@ private Q_SLOTS:
         QCOMPARE(
             fixture.server.requests().at(0).body,
             R"({"status":"active","agent_version":"1.2","stores":[],)"
-            R"("abilities":["versions","generate","remove","undo","discover_unnamed","any_names"]})"_ba);
+            R"("abilities":["versions","generate","remove","undo","discover_unnamed","any_names","bases"]})"_ba);
     }
 
     void sealedWrapResponseIsParsed()
