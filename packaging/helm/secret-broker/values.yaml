@@ -144,12 +144,13 @@ agent:
   settings: {}
   # Namespaces with Kubernetes Secrets that the agent serves, and its rights there. "create" is for
   # Secrets that do not exist yet. "list" is for discoveries, but can read every value.
+  # If this release has the server or agent.lock, the list must not include the release's namespace.
   kubernetes:
     namespaces: []
     rights: [get, patch]
   # For locked secrets (docs/locked.md), set both: a ConfigMap with lock.yaml, and a PersistentVolumeClaim for the journal.
   # The Secret above then also needs agent.key, a file of 32 random bytes. Whoever can read that Secret can open locked values.
-  # So such an agent needs a release and a namespace of its own, and must not serve that namespace.
+  # So such an agent needs a release and a namespace of its own.
   lock:
     configMapName: ""
     journalClaimName: ""

@@ -38,11 +38,6 @@
 {{- if and (eq $settings.SB_KMS_BACKEND "local") (not $settings.SB_WRAP_MASTER_KEY_FILE) }}
 {{- fail "server.settings.SB_WRAP_MASTER_KEY_FILE must point to the key file from server.secretName, such as /etc/secret-broker/master-key-1." }}
 {{- end }}
-{{- if and .agent.enabled (or (eq $settings.SB_KMS_BACKEND "local") $settings.SB_WRAP_MASTER_KEY_PREVIOUS_FILE) }}
-{{- if or (eq .agent.secretName .server.secretName) (has $.Release.Namespace (.agent.kubernetes.namespaces | default list)) }}
-{{- fail "The agent could read the server's key file. Give it a separate Secret, and keep the server's namespace out of agent.kubernetes.namespaces." }}
-{{- end }}
-{{- end }}
 {{- $isTerminated := eq (toString $settings.SB_TLS_TERMINATED) "true" }}
 {{- if and (not .server.tlsSecretName) (not (and $isTerminated .server.allowFrom)) }}
 {{- fail "The server would accept passwords over plain HTTP from every pod. Set server.tlsSecretName. If a proxy terminates TLS, set server.settings.SB_TLS_TERMINATED to true and use server.allowFrom to allow only that proxy." }}
@@ -60,6 +55,20 @@
 {{- if .agent.enabled }}
 {{- if not .agent.secretName }}
 {{- fail "agent.secretName must be an existing Secret that contains identity.json from sbctl agent create NAME --store STORE. Set agent.settings.SB_CLUSTER_NAME to the same STORE." }}
+{{- end }}
+{{- $isLocked := (.agent.lock | default dict).configMapName }}
+{{- $servesOwnNamespace := has $.Release.Namespace (.agent.kubernetes.namespaces | default list) }}
+{{- if and $isLocked .server.enabled }}
+{{- fail "An agent with agent.lock can't share a release with the server, because the server's operators could read its key and decrypt locked values. Install it as a separate release (server.enabled: false), in a namespace that they can't access. Keep its Secret and its journal when you move it." }}
+{{- end }}
+{{- if and $isLocked $servesOwnNamespace }}
+{{- fail (printf "agent.kubernetes.namespaces includes %q, so a request could read the agent's key for locked secrets. Remove that namespace from the list, or install the agent in a namespace that it doesn't serve." $.Release.Namespace) }}
+{{- end }}
+{{- if and .server.enabled $servesOwnNamespace }}
+{{- fail (printf "agent.kubernetes.namespaces includes %q, so a request could read the server's secrets and the database owner's login. Remove that namespace from the list, or install the release in a namespace that the agent doesn't serve." $.Release.Namespace) }}
+{{- end }}
+{{- if and .server.enabled (has .agent.secretName (list .server.secretName .migration.secretName)) }}
+{{- fail "agent.secretName must differ from server.secretName and migration.secretName, or the agent could read the server's secrets. Give it a separate Secret." }}
 {{- end }}
 {{- if not (hasPrefix "https://" (toString .agent.settings.SB_CP_ENDPOINT)) }}
 {{- fail "agent.settings.SB_CP_ENDPOINT must be the server's URL and start with https://, because the agent sends its secret there." }}
