@@ -365,7 +365,7 @@ Result<void> Application::Parts::listen()
 /// Uses plain HTTP on a loopback address, otherwise the TLS settings of the main listener.
 Result<void> Application::Parts::listenForMetrics()
 {
-    addMetricsRoute(m_metricsRoutes, m_services->metricsText);
+    addMetricsRoute(m_metricsRoutes, m_services->metricsText, false);
     http::ServerOptions own = serverOptions(*m_config.metricsListen);
     own.workers.workers = 0;
     own.workers.passwordWorkers = 0;

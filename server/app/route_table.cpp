@@ -111,7 +111,7 @@ void addApiRoutes(handlers::Routes &routes, ServiceSet &set)
 {
     addHealthRoutes(routes, set.readiness);
     if (!set.config.metricsListen)
-        addMetricsRoute(routes, set.metricsText);
+        addMetricsRoute(routes, set.metricsText, true);
     addOpenApiRoute(routes);
     addAuditRoutes(routes, set.auditQuery, set.unitOfWork, set.authentication);
     addReportRoutes(routes, set.unitOfWork, set.config.passwordLoginOnlyFor);

@@ -7,6 +7,8 @@
 
 namespace sb::handlers {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 Response readinessResponse(const services::Readiness::Failures &failures)
@@ -43,11 +45,19 @@ void addHealthRoutes(Routes &routes, services::Readiness &readiness)
                [&](const Request &) { return readinessResponse(readiness.checkForRouting()); });
 }
 
-void addMetricsRoute(Routes &routes, const std::function<QByteArray()> &metricsText)
+void addMetricsRoute(Routes &routes, const std::function<QByteArray()> &metricsText,
+                     bool isOnApiPort)
 {
-    routes.get(paths::metrics, probe(WorkerPool::Loop), [&](const Request &) -> Response {
-        return {.body = metricsText(), .contentType = "text/plain; version=0.0.4; charset=utf-8"};
-    });
+    routes.get(paths::metrics, probe(WorkerPool::Loop),
+               [&, isOnApiPort](const Request &request) -> core::Result<Response> {
+                   if (isOnApiPort && request.hasProxyHeader())
+                       return core::failure(
+                           core::ErrorCode::NotFound,
+                           u"Metrics are not available through a proxy. Scrape each server "
+                           u"directly, or set SB_METRICS_ADDR."_s);
+                   return Response{.body = metricsText(),
+                                   .contentType = "text/plain; version=0.0.4; charset=utf-8"};
+               });
 }
 
 } // namespace sb::handlers

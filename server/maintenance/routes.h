@@ -15,7 +15,9 @@ class Routes;
 
 void addHealthRoutes(Routes &routes, services::Readiness &readiness);
 /// `metricsText` returns the metrics in Prometheus text format 0.0.4 and must not block.
-void addMetricsRoute(Routes &routes, const std::function<QByteArray()> &metricsText);
+/// If `isOnApiPort`, calls through a proxy are refused, because they may come from anywhere.
+void addMetricsRoute(Routes &routes, const std::function<QByteArray()> &metricsText,
+                     bool isOnApiPort);
 void addKmsRoutes(Routes &routes, const services::KmsRewrap &rewrap);
 
 } // namespace sb::handlers

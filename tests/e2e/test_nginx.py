@@ -157,7 +157,7 @@ class BehindNginx(programs.ProgramTest):
         self.start_agent(SB_CLUSTER_NAME="files", SB_CP_CA_FILE=self.certificate)
         self.check_discovery()
         self.assertEqual(self.read_large_value(), "succeeded|")
-        for path, status in (("/routez", 200), ("/metrics", 403), ("//metrics", 403), ("/%6Detrics/", 403)):
+        for path, status in (("/routez", 200), ("/metrics", 404), ("//metrics", 308), ("/%6Detrics/", 404)):
             caller = http.client.HTTPSConnection("127.0.0.1", self.port, context=ssl.create_default_context(cafile=self.certificate))
             self.addCleanup(caller.close)
             caller.request("GET", path)

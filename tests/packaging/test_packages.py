@@ -109,7 +109,7 @@ class Packages(unittest.TestCase):
         """Checks the packaged file, with the files that it refers to."""
         with open(f"{self.trees['server']}/usr/share/doc/secret-broker-server/examples/haproxy.cfg", encoding="utf-8") as example:
             text = example.read()
-        for line in ("user haproxy", "group haproxy", "chroot /var/lib/haproxy", "http-request deny if { path,url_dec -m reg ^/+metrics/*$ }"):
+        for line in ("user haproxy", "group haproxy", "chroot /var/lib/haproxy", "option forwardfor"):
             self.assertIn(f"\n    {line}\n", text)
         servers = re.findall(r"^    server .*$", text, re.M)
         self.assertEqual(len([line for line in servers if " ssl verify required ca-file " in line]), 3)

@@ -279,23 +279,11 @@ std::optional<Response> ClientConnection::prepare()
     request.pathArguments = std::move(match.arguments);
     request.path = spelledAs(match.route->path, target->path);
     const bool isRespelled = target->hadDoubleSlashes || request.path != target->path;
-    if (isRespelled && (m_server.m_options.isBehindProxy || hasProxyHeader()))
+    if (isRespelled && (m_server.m_options.isBehindProxy || request.hasProxyHeader()))
         return movedTo(request.path + target->rawQuery);
     if (head.contentLength.value_or(0) > match.route->bodyLimit)
         return problem(tooLarge(match.route->bodyLimit), request);
     return std::nullopt;
-}
-
-/// Returns whether the head contains a header that proxies add.
-bool ClientConnection::hasProxyHeader() const
-{
-    static constexpr std::array<QByteArrayView, 6> marks{"forwarded",         "via",
-                                                         "x-forwarded-for",   "x-forwarded-host",
-                                                         "x-forwarded-proto", "x-real-ip"};
-    const auto &headers = m_call.request->headers;
-    return std::any_of(headers.begin(), headers.end(), [](const auto &header) {
-        return std::find(marks.begin(), marks.end(), header.first) != marks.end();
-    });
 }
 
 void ClientConnection::refuse(const core::Error &error)

@@ -98,7 +98,6 @@ private:
     void inspectHead();
     void inspectBody(qint64 fresh);
     [[nodiscard]] std::optional<Response> prepare();
-    [[nodiscard]] bool hasProxyHeader() const;
     [[nodiscard]] qint64 maxOfBody() const;
     [[nodiscard]] bool isBodyLarge() const;
     void checkCredential();

@@ -109,7 +109,7 @@ void ClientConnection::respond(Response response)
     // 6.1. Over TLS, we reject exports for all other HTTP/1.0 callers, because we can't tell nginx
     // from a client that would save the chunk sizes as data.
     const bool readsChunks =
-        !m_call.head.isOldVersion || (m_server.m_options.tls && hasProxyHeader());
+        !m_call.head.isOldVersion || (m_server.m_options.tls && m_call.request->hasProxyHeader());
     if (response.stream && !response.stream.isEndless && m_server.m_options.tls && !readsChunks) {
         response =
             problem({.code = core::ErrorCode::BadRequest,

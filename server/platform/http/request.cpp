@@ -4,6 +4,7 @@
 #include "shared/core/uuid_text.h"
 
 #include <algorithm>
+#include <array>
 
 namespace sb::http {
 
@@ -15,6 +16,13 @@ std::optional<QByteArray> Request::header(QByteArrayView lowerCaseName) const
         return header.first == lowerCaseName;
     });
     return found == headers.end() ? std::nullopt : std::optional(found->second);
+}
+
+bool Request::hasProxyHeader() const
+{
+    return std::ranges::any_of(std::array{"forwarded", "via", "x-forwarded-for", "x-forwarded-host",
+                                          "x-forwarded-proto", "x-real-ip"},
+                               [&](const char *name) { return header(name).has_value(); });
 }
 
 QString Request::pathText(QStringView name) const

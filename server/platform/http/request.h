@@ -64,6 +64,8 @@ struct Request
 
     /// Returns the first header of this name (lower case), or nullopt.
     [[nodiscard]] std::optional<QByteArray> header(QByteArrayView lowerCaseName) const;
+    /// Returns whether the request has a header that proxies add.
+    [[nodiscard]] bool hasProxyHeader() const;
     [[nodiscard]] QString pathText(QStringView name) const;
     /// Returns 400 invalid_id unless the argument is a UUID in the 36-character form.
     [[nodiscard]] core::Result<QUuid> pathUuid(QStringView name) const;

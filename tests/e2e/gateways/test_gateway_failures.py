@@ -125,7 +125,7 @@ class Sweep(GatewayTest):
 
     def test_doctor_handles_each_gateway_failure(self):
         def findings(run):
-            """The clock and the tasks go on, and a proxy should hide /metrics."""
+            """The clock and the tasks go on, and /metrics is hidden behind a proxy."""
             return [(each["check"], each["result"]) for each in json.loads(run.stdout) if each["check"] not in ("clock", "sweepers")]
         clean = findings(self.attempt("doctor -o json"))
 

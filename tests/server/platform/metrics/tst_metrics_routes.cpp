@@ -60,6 +60,7 @@ private Q_SLOTS:
     void servesCachedMetricsWhileDatabaseIsDown();
     void outputPassesPromtoolCheck();
     void metricsCanUseSeparateListener();
+    void callThroughProxyIsNotFound();
 };
 
 void TestMetricsRoutes::countersTrackRequestsJobsAndAuditEvents()
@@ -433,9 +434,24 @@ void TestMetricsRoutes::metricsCanUseSeparateListener()
     const Reply scrape = own.send({.path = u"/metrics"_s});
     QCOMPARE(scrape.status, 200);
     QVERIFY(!qIsNaN(valueOf(scrape.body, R"(sb_http_queue_depth{lane="password"})")));
+    // A service mesh adds this header.
+    QCOMPARE(own.send({.path = u"/metrics"_s, .headers = {{"X-Forwarded-Proto", "http"}}}).status,
+             200);
     // The separate listener serves no other routes.
     QCOMPARE(own.send({.path = u"/healthz"_s}).status, 404);
     QCOMPARE(own.send({.path = u"/api/v1/permissions"_s}).status, 404);
+}
+
+void TestMetricsRoutes::callThroughProxyIsNotFound()
+{
+    BrokerFixture fixture;
+    for (const char *header : {"X-Forwarded-For", "Forwarded", "Via", "X-Real-IP"}) {
+        const Reply reply =
+            fixture.http->send({.path = u"/metrics"_s, .headers = {{header, "192.0.2.1"}}});
+        QCOMPARE(reply.status, 404);
+        QVERIFY2(reply.body.contains("SB_METRICS_ADDR"), reply.body.constData());
+    }
+    QCOMPARE(fixture.http->send({.path = u"/metrics"_s}).status, 200);
 }
 
 QTEST_GUILESS_MAIN(TestMetricsRoutes)
