@@ -21,6 +21,8 @@ build_programs() ( # PROGRAM…
 # the program, so `stop_last` controls the shutdown order. If the script is killed, the kernel ends the program.
 start() { # NAME [SETTING=VALUE…] /PROGRAM…
     (
+        # The programs refuse names that they don't know, such as SB_DEMO_DIR.
+        unset "${!SB_@}"
         while shift && [[ $1 != /* ]]; do
             export "${1?}"
         done
@@ -47,10 +49,13 @@ stop_programs() {
 # Starts the server, and sets `url` and the `password` that all users share.
 start_server() { # ADDRESS:PORT [SETTING=VALUE…]
     # Links need the public address, which isn't known yet with port 0. In a container, 0.0.0.0 is reached through the host's loopback.
-    local public=${SB_PUBLIC_URL:-}
+    local public=${SB_PUBLIC_URL:-} mail=() name
     [ -n "$public" ] || [ "${1##*:}" = 0 ] || public=http://${1/#0.0.0.0:/127.0.0.1:}
     password=$(random_text)
-    start server "SB_PUBLIC_URL=$public" "SB_DEV_SEED_PASSWORD=$password" "${@:2}" \
+    for name in $(compgen -e SB_SMTP_); do
+        mail+=("$name=${!name}")
+    done
+    start server "SB_PUBLIC_URL=$public" "SB_DEV_SEED_PASSWORD=$password" "${mail[@]}" "${@:2}" \
         "$bin/sb-server" dev --data-dir "$data/server" --listen "$1" --ready-file "$data/ready.json"
     until [ -s "$data/ready.json" ]; do
         kill -0 "${pids[-1]}" 2>/dev/null || fail "The server does not start."

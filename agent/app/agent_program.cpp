@@ -16,6 +16,7 @@
 #include "shared/core/wording.h"
 #include "shared/process/process_signals.h"
 #include "shared/process/service_notifier.h"
+#include "shared/process/settings_file.h"
 
 #include <algorithm>
 #include <cstdio>
@@ -69,6 +70,11 @@ For locked secrets:
   --print-key                      Print the public key for the lock file and exit.
                                    Creates the key if its file does not exist
 
+To check a settings file for typos without starting the agent:
+  --check-env-file FILE            Check its lines, names and values, and the stores file.
+                                   Use - for standard input
+  --syntax-only                    Only check that each line is NAME=value or a comment
+
 Exit codes: 0 stopped on request, 1 failure, 2 invalid command line or settings.
 )"_s;
 }
@@ -76,6 +82,8 @@ Exit codes: 0 stopped on request, 1 failure, 2 invalid command line or settings.
 const QString lockFlag = u"--lock"_s;
 const QString journalFlag = u"--journal"_s;
 const QString printKeyFlag = u"--print-key"_s;
+const QString checkFlag = u"--check-env-file"_s;
+const QString syntaxOnlyFlag = u"--syntax-only"_s;
 
 struct CommandLine
 {
@@ -90,15 +98,15 @@ std::optional<CommandLine> commandLineFrom(const QStringList &arguments)
 {
     CommandLine given;
     for (qsizetype at = 0; at < arguments.size(); ++at) {
-        if (arguments[at] == printKeyFlag) {
-            given.flags.insert(printKeyFlag, {});
+        if (arguments[at] == printKeyFlag || arguments[at] == syntaxOnlyFlag) {
+            given.flags.insert(arguments[at], {});
             continue;
         }
         const QString name = arguments[at].section(u'=', 0, 0);
         const bool hasValue = arguments[at].contains(u'=');
-        const bool isOfLock = name == lockFlag || name == journalFlag;
+        const bool takesPath = name == lockFlag || name == journalFlag || name == checkFlag;
         const QString variable = variablesByFlag().value(name);
-        if (variable.isEmpty() && !isOfLock) {
+        if (variable.isEmpty() && !takesPath) {
             printError(u"Unknown flag %1. See sb-agent --help."_s.arg(core::quoted(name)));
             return std::nullopt;
         }
@@ -106,12 +114,12 @@ std::optional<CommandLine> commandLineFrom(const QStringList &arguments)
         const bool isMissing = at == arguments.size() || (!hasValue && value.startsWith("--"_L1));
         // Reject an empty --lock or --journal, so that an unset variable in a script can't start
         // the agent without its lock.
-        if (isMissing || (isOfLock && value.isEmpty())) {
+        if (isMissing || (takesPath && value.isEmpty())) {
             printError(u"The %1 flag requires a value.%2"_s.arg(
-                name, isOfLock ? QString() : u" Boolean flags take true or false."_s));
+                name, takesPath ? QString() : u" Boolean flags take true or false."_s));
             return std::nullopt;
         }
-        if (isOfLock)
+        if (takesPath)
             given.flags.insert(name, value);
         else
             given.environment.insert(variable, value);
@@ -139,6 +147,29 @@ int printKey(const QProcessEnvironment &environment)
                    u"has a key, delete this file and check the path."_s.arg(path));
     print(stdout, QString::fromLatin1(keys->publicKey.toBase64()));
     return 0;
+}
+
+core::Result<QByteArray> settingsFromStandardInput()
+{
+    QFile input;
+    if (!input.open(stdin, QIODevice::ReadOnly))
+        return core::failure(core::ErrorCode::Unavailable, u"Cannot read standard input."_s);
+    return input.readAll();
+}
+
+/// Reports only typos, because a systemd drop-in may provide settings that the file lacks.
+int checkEnvFile(const QString &path, bool isSyntaxOnly)
+{
+    const bool isPiped = path == "-"_L1;
+    const auto content = isPiped ? settingsFromStandardInput() : process::readSettingsFile(path);
+    QStringList problems =
+        content ? process::settingsFileProblems(*content, isPiped ? u"the settings file"_s : path)
+                : QStringList{content.error().message};
+    if (content && !isSyntaxOnly)
+        problems += readAgentConfig(process::environmentIn(*content)).typos;
+    for (const QString &problem : problems)
+        printError(problem);
+    return problems.isEmpty() ? 0 : wrongUsage;
 }
 
 std::unique_ptr<Provider> providerOf(const QString &type, StoreSettings &settings,
@@ -251,6 +282,12 @@ int runAgent(const QStringList &arguments)
     const auto given = commandLineFrom(arguments);
     if (!given)
         return wrongUsage;
+    if (given->flags.contains(checkFlag))
+        return checkEnvFile(given->flags.value(checkFlag), given->flags.contains(syntaxOnlyFlag));
+    if (given->flags.contains(syntaxOnlyFlag)) {
+        printError(u"The --syntax-only flag requires --check-env-file."_s);
+        return wrongUsage;
+    }
     if (given->flags.contains(printKeyFlag))
         return printKey(given->environment);
     AgentReading reading = readAgentConfig(given->environment);

@@ -292,8 +292,10 @@ AgentReading readAgentConfig(const QProcessEnvironment &environment)
     checkNames(settings, config);
     checkSharedNames(settings, config);
     reading.proxy = outbound::readProxy(settings);
-    reading.problems = settings.problems();
-    reading.warnings += settings.unknownNameWarnings() + settings.quoteWarnings();
+    const QStringList unknown = settings.unknownNames();
+    reading.problems = settings.problems() + unknown;
+    reading.typos = settings.malformed() + unknown;
+    reading.warnings += settings.quoteWarnings();
     // Several stores may share a kubeconfig or a CA file, and would report the same problem.
     reading.problems.removeDuplicates();
     reading.warnings.removeDuplicates();

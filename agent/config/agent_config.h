@@ -68,6 +68,8 @@ struct AgentReading
     std::shared_ptr<const outbound::Proxy> proxy = {};
     /// One sentence per problem, naming the variable. The agent must not start if there are any.
     QStringList problems = {};
+    /// The problems that are typos: unknown names, malformed values and a malformed stores file.
+    QStringList typos = {};
     /// Settings that are valid but probably mistakes.
     QStringList warnings = {};
 };

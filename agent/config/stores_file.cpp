@@ -32,6 +32,31 @@ QString atLineOf(const codec::YamlFile &file, const QString &pointer, const QStr
     return u"line %1: %2"_s.arg(QString::number(codec::lineOf(file.lines, pointer)), what);
 }
 
+/// Returns a top-level key that has no effect, or a null string. A mapping has an effect if the
+/// stores merge it in, so each of its keys must occur in one of them.
+QString strayKeyIn(const QJsonObject &root)
+{
+    QStringList used;
+    for (const QJsonValue store : root["stores"_L1].toArray())
+        used += store.toObject().keys();
+    const auto isUsed = [&](const QString &key) { return used.contains(key); };
+    for (const QString &name : root.keys()) {
+        const bool isMerged =
+            root[name].isObject() && std::ranges::all_of(root[name].toObject().keys(), isUsed);
+        if (name != "stores"_L1 && !isMerged)
+            return name;
+    }
+    return {};
+}
+
+/// A forgotten dash joins two entries, which repeats their keys.
+QString withDashAdvice(const QString &message)
+{
+    return message.endsWith(u"“cluster_name” appears twice."_s)
+               ? message + u" Start each store entry with a dash."_s
+               : message;
+}
+
 core::Result<std::vector<StoreEntry>> entriesIn(const codec::YamlFile &file)
 {
     const auto fault = [&](const QString &pointer, const QString &what) {
@@ -41,6 +66,10 @@ core::Result<std::vector<StoreEntry>> entriesIn(const codec::YamlFile &file)
     if (list.isEmpty() || list.size() > maxStores)
         return fault(u"/stores"_s,
                      u"The file must contain a “stores” list with 1 to 100 entries."_s);
+    if (const QString stray = strayKeyIn(file.value.toObject()); !stray.isNull())
+        return fault(core::jsonPointer({}, stray),
+                     u"%1 is outside the “stores” list, so it does not apply to any store. Move "
+                     u"it into an entry, or remove it."_s.arg(core::quoted(stray)));
     std::vector<StoreEntry> entries;
     for (const QJsonValue &store : list) {
         const QString pointer = u"/stores/"_s + QString::number(entries.size());
@@ -59,53 +88,6 @@ core::Result<std::vector<StoreEntry>> entriesIn(const codec::YamlFile &file)
         entries.push_back(std::move(entry));
     }
     return entries;
-}
-
-QStringList storeNamesIn(const QJsonValue &list)
-{
-    QStringList names;
-    for (const QJsonValue store : list.toArray())
-        names.append(store["cluster_name"_L1].toString());
-    return names;
-}
-
-/// Returns warnings about likely YAML mistakes, and names the stores that are lost to a duplicate
-/// key.
-QStringList slipWarnings(const codec::YamlFile &file)
-{
-    QStringList warnings;
-    const QStringList served = storeNamesIn(file.value["stores"_L1]);
-    for (const codec::YamlSlip &slip : file.slips) {
-        const bool lacksDash = slip.key == "cluster_name"_L1;
-        const QStringList hidden = lacksDash                 ? QStringList{slip.ignored.toString()}
-                                   : slip.key == "stores"_L1 ? storeNamesIn(slip.ignored)
-                                                             : QStringList();
-        QString warning = storesFile + u", "_s + slip.message;
-        for (const QString &name : hidden) {
-            if (!name.isEmpty() && !served.contains(name))
-                warning += u" The store %1 will not be served."_s.arg(core::quoted(name));
-        }
-        warnings.append(lacksDash ? warning + u" Start each store entry with a dash."_s : warning);
-    }
-    return warnings;
-}
-
-/// Warns about top-level keys other than `stores`. Objects are exempt, because they may hold
-/// settings that the stores merge in. Anything else is probably a mistake.
-QStringList strayWarnings(const codec::YamlFile &file)
-{
-    QStringList warnings;
-    const QJsonObject members = file.value.toObject();
-    for (const QString &name : members.keys()) {
-        if (name != "stores"_L1 && !members[name].isObject())
-            warnings.append(
-                storesFile + u", "_s +
-                atLineOf(
-                    file, core::jsonPointer({}, name),
-                    u"%1 is outside the “stores” list, so it does not apply to any store."_s.arg(
-                        core::quoted(name))));
-    }
-    return warnings;
 }
 
 /// True for a variable that chooses the credentials for AWS.
@@ -164,7 +146,8 @@ StoreSettings storeFrom(SettingSource &settings, const StoreEntry &entry,
         fault(problem);
     for (const auto &[name, value] : entry.settings) {
         if (!own.hasRead(name))
-            fault(u"%1 is not a valid setting for this store."_s.arg(core::quoted(name)));
+            fault(u"%1 is not a valid setting for this store.%2"_s.arg(core::quoted(name),
+                                                                       own.suggestionFor(name)));
     }
     if (own.problems().isEmpty() && store.types().size() != 1)
         fault(u"Specify exactly one of %1."_s.arg(core::enumeration(storeSettingNames())));
@@ -183,17 +166,17 @@ std::vector<StoreSettings> storesFromFile(SettingSource &settings,
         return stores;
     // The file must be private, because a store's settings may contain secrets.
     const auto content = core::readPrivateFile(*path);
-    const auto file = content
-                          ? codec::readYaml(viewOf(*content), codec::YamlReading::LenientLastKey)
-                          : core::failure(content);
-    if (file)
-        warnings += slipWarnings(*file);
-    const auto entries = file ? entriesIn(*file) : core::failure(file);
-    if (!entries) {
-        settings.addProblem(storesFile, u"cannot be used. "_s + entries.error().message);
+    if (!content) {
+        settings.addProblem(storesFile, u"cannot be used. "_s + content.error().message);
         return stores;
     }
-    warnings += strayWarnings(*file);
+    const auto file = codec::readYaml(viewOf(*content), codec::YamlReading::Textual);
+    const auto entries = file ? entriesIn(*file) : core::failure(file);
+    if (!entries) {
+        settings.addMalformed(storesFile,
+                              u"cannot be used. "_s + withDashAdvice(entries.error().message));
+        return stores;
+    }
     for (const StoreEntry &entry : *entries)
         stores.push_back(storeFrom(settings, entry, environment, mayBePlain, warnings));
     return stores;

@@ -184,8 +184,8 @@ KubernetesAccess readKubeconfig(const KubernetesSettings &settings, QStringList 
     if (!file)
         throw KubeconfigFault(file.error().message);
     if (warnings) {
-        for (const codec::YamlSlip &slip : file->slips)
-            warnings->append(u"The kubeconfig %1, %2"_s.arg(settings.config, slip.message));
+        for (const QString &warning : file->warnings)
+            warnings->append(u"The kubeconfig %1, %2"_s.arg(settings.config, warning));
     }
     const QJsonValue &root = file->value;
     if (!root.isObject())

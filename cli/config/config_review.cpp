@@ -3,8 +3,8 @@
 #include "cli/admin/workflow_roles.h"
 #include "cli/config/config_dry_run.h"
 #include "cli/config/policy_order.h"
-#include "cli/terminal/suggestion.h"
 #include "shared/contract/routes.h"
+#include "shared/core/nearest_word.h"
 #include "shared/core/wording.h"
 
 #include <algorithm>
@@ -134,7 +134,7 @@ private:
             if (!domain.isEmpty() && user.endsWith(domain))
                 names.append(user.chopped(domain.size()));
         }
-        const QString nearest = nearestWord(email.left(at), names);
+        const QString nearest = core::nearestWord(email.left(at), names);
         const QString text = u"User %1 not found."_s.arg(core::quoted(email));
         return nearest.isEmpty() ? text : text + u" Did you mean “%1”?"_s.arg(nearest + domain);
     }

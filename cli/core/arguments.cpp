@@ -4,6 +4,7 @@
 #include "cli/terminal/suggestion.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/provider_types.h"
+#include "shared/core/nearest_word.h"
 #include "shared/core/wording.h"
 
 #include <algorithm>
@@ -97,7 +98,7 @@ QString guessWord(const QString &typed, const QStringList &known)
     if (known.contains(typed))
         return typed;
     const QString synonym = synonymOf(typed.toLower(), known);
-    return synonym.isEmpty() ? nearestWord(typed, known) : synonym;
+    return synonym.isEmpty() ? core::nearestWord(typed, known) : synonym;
 }
 
 /// Returns the group's subcommands.
@@ -252,7 +253,7 @@ Result<QStringList> takeProgram(const Command *command, SplitWords &parts)
 
 bool resemblesStoreType(const QString &word)
 {
-    return !nearestWord(word, api::providerTypeNames()).isEmpty() ||
+    return !core::nearestWord(word, api::providerTypeNames()).isEmpty() ||
            std::ranges::any_of(api::providerTypes, [&](const api::ProviderType &type) {
                return type.mistakenNames.split(u' ', Qt::SkipEmptyParts).contains(word);
            });

@@ -50,7 +50,7 @@ services:
     ports: ["127.0.0.1:8080:8080"]
     environment:
       SB_ENV: dev
-      DATABASE_URL: postgresql://sb_owner@postgres/secret_broker
+      DATABASE_URL: postgresql://sb_owner@postgres/secret_broker?sslmode=disable
       SB_JWT_SECRET_FILE: /trial/jwt
       SB_WRAP_MASTER_KEY_FILE: /trial/master-key
       SB_PUBLIC_URL: http://127.0.0.1:8080
@@ -68,7 +68,7 @@ services:
     network_mode: service:server
     environment:
       XDG_RUNTIME_DIR: /tmp
-      DATABASE_URL: postgresql://sb_owner@postgres/secret_broker
+      DATABASE_URL: postgresql://sb_owner@postgres/secret_broker?sslmode=disable
     command:
       - bash
       - -euc

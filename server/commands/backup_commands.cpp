@@ -2,8 +2,8 @@
 // service's database.
 #include "server/commands/commands.h"
 #include "server/commands/owner_login.h"
-#include "server/commands/settings_file.h"
 #include "server/platform/database/provisioning.h"
+#include "shared/process/settings_file.h"
 
 #include <unistd.h>
 
@@ -26,7 +26,7 @@ int runBackupScript(const QString &name, const CommandLine &line, const QString 
     for (const QString &variable : environment.keys()) {
         // Remove the server's settings from the environment. They include secrets, which the system
         // user that logs in to PostgreSQL could otherwise read.
-        if (isSetting(variable))
+        if (process::isSetting(variable))
             environment.remove(variable);
     }
     environment.insert(u"DATABASE_URL"_s, url);

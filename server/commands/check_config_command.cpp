@@ -1,8 +1,8 @@
 // `sb-server check-config`: checks whether `serve` would start with the current settings.
 #include "server/commands/dependency_checks.h"
 #include "server/commands/service_settings.h"
-#include "server/commands/settings_file.h"
 #include "server/platform/database/storage_error.h"
+#include "shared/process/settings_file.h"
 
 namespace sb::app {
 
@@ -28,12 +28,11 @@ void checkStorageSettings(CheckReport &report, const config::ServerConfig &confi
 int checkSyntax(ServiceSettings &settings)
 {
     const core::Result<QByteArray> &content = settings.content();
-    if (!content) {
-        printError(content.error().message);
-        return exit_codes::usage;
-    }
-    warnOfIneffectiveLines(settings);
-    return hasMalformedLines(*content) ? exit_codes::failed : exit_codes::done;
+    const QStringList problems = content ? process::settingsFileProblems(*content, settings.path())
+                                         : QStringList{content.error().message};
+    for (const QString &problem : problems)
+        printError(problem);
+    return problems.isEmpty() ? exit_codes::done : exit_codes::usage;
 }
 
 } // namespace
@@ -53,15 +52,12 @@ int runCheckConfig(const CommandLine &line)
     else if (settings.isNamed())
         print(u"Checking the environment instead of %1, because DATABASE_URL or DATABASE_URL_FILE "
               u"is set."_s.arg(line.envFile));
-    if (*service || settings.isNamed())
-        warnOfIneffectiveLines(settings);
     const auto config = readConfigurationToServe();
     if (const int refused = exitCodeBeforeServing(config); refused != exit_codes::done)
         return refused;
     print(u"The settings are complete."_s);
     CheckReport report;
-    if (checkDatabaseChoice(report, settings, config->databaseUrl))
-        checkStorageSettings(report, *config);
+    checkStorageSettings(report, *config);
     const auto refusal = refusalToListen(config->listen);
     // Return to root, because only root can see which process uses the port.
     service->reset();

@@ -236,13 +236,13 @@ static const QString wholeHelp = uR"(sb-server - the Secret Broker server
       Roles that already have access keep it. Root does not need DATABASE_URL if
       PostgreSQL runs on this machine: the command connects to the service's database as
       the table owner. Also run it after moving the database to another PostgreSQL
-      instance, or to finish a restore.
+      instance, or to finish a restore. Changes nothing if a setting is mistyped.
 
   sb-server check-config [--syntax-only] [--env-file FILE] [--service-user USER]
       Check the settings, then the database, the key service and the port. Exits with 0
       if `serve` would start. Settings are read from the environment or, as with doctor,
       from the service. With --syntax-only, it only reports malformed lines in FILE, and
-      exits with 1 if there are any.
+      exits with 2 if there are any.
 
   sb-server user add --email EMAIL [--name NAME] [--role ROLE] [--password-stdin]
                      [--env-file FILE] [--service-user USER]

@@ -9,6 +9,7 @@
 #include "server/config/tls_configuration.h"
 #include "server/identity/users/user_service.h"
 #include "server/platform/database/conninfo.h"
+#include "server/platform/database/provisioning.h"
 #include "server/platform/sweepers/sweeper.h"
 #include "server/platform/transactions/unit_of_work.h"
 #include "shared/core/wording.h"
@@ -113,6 +114,7 @@ core::Result<config::ServerConfig> configurationOf(config::EnvironmentReading re
                                                       : core::ErrorCode::InvalidValue,
                              reading.problems.join(u'\n'));
     outbound::useProxy(std::move(reading.proxy));
+    applyTlsDefault(reading.config, reading.config.databaseUrl);
     return std::move(reading.config);
 }
 
@@ -121,6 +123,11 @@ core::Result<config::ServerConfig> configurationOf(config::EnvironmentReading re
 core::Result<config::ServerConfig> readConfiguration()
 {
     return configurationOf(config::readEnvironment(QProcessEnvironment::systemEnvironment()));
+}
+
+core::Result<config::ServerConfig> readDatabaseConfiguration()
+{
+    return configurationOf(config::readDatabaseSettings(QProcessEnvironment::systemEnvironment()));
 }
 
 core::Result<config::ServerConfig> readConfigurationToServe()
@@ -154,6 +161,21 @@ bool hasDatabase(const config::ServerConfig &config)
     return fault.isEmpty();
 }
 
+void applyTlsDefault(const config::ServerConfig &config, const QString &url)
+{
+    if (config.environment == config::Environment::Production && !url.isEmpty())
+        storage::requireTlsIfRemote(url);
+}
+
+bool refusesForeignDatabase(const QString &url)
+{
+    const QString fault = storage::foreignTablesFault(
+        storage::Database({.url = url, .applicationName = u"sb-server settings"_s}));
+    if (!fault.isEmpty())
+        printError(fault + u" Nothing was changed."_s);
+    return !fault.isEmpty();
+}
+
 int exitCodeBeforeServing(const core::Result<config::ServerConfig> &config)
 {
     if (!config)
@@ -178,7 +200,6 @@ int runServe(const CommandLine &line)
 {
     if (!line.envFile.isEmpty()) {
         ServiceSettings settings(line);
-        warnOfIneffectiveLines(settings);
         const auto ignored = settings.load();
         if (!ignored) {
             printError(ignored.error().message);
@@ -238,10 +259,10 @@ int runUserAdd(const CommandLine &line)
         printError(service.error().message);
         return exit_codes::usage;
     }
-    const auto config = readConfiguration();
+    const auto config = readDatabaseConfiguration();
     if (!config || !hasDatabase(*config))
         return exit_codes::usage;
-    if (!settings.confirmDatabase(config->databaseUrl))
+    if (refusesForeignDatabase(config->databaseUrl))
         return exit_codes::failed;
     const storage::Database database(
         {.url = config->databaseUrl, .applicationName = u"sb-server user"_s});

@@ -26,12 +26,19 @@ inline constexpr int refused = 78;
 /// problem is in a file that a setting refers to, because that can be temporary. Returns
 /// InvalidValue for all other problems.
 [[nodiscard]] core::Result<config::ServerConfig> readConfiguration();
+/// Like readConfiguration(), but for commands that only use the database.
+[[nodiscard]] core::Result<config::ServerConfig> readDatabaseConfiguration();
 /// Reads the configuration for `serve`. When some settings are malformed, it also prints the other
 /// reasons why the server would not start.
 [[nodiscard]] core::Result<config::ServerConfig> readConfigurationToServe();
 /// Returns whether DATABASE_URL is a valid connection string, and prints the error if it is not.
 /// The URL itself is never printed, because it may contain a password.
 [[nodiscard]] bool hasDatabase(const config::ServerConfig &config);
+/// In production, requires TLS for a remote database at `url`, unless an sslmode was chosen.
+void applyTlsDefault(const config::ServerConfig &config, const QString &url);
+/// If the database at `url` belongs to another application, prints that and returns true. Throws
+/// StorageError.
+[[nodiscard]] bool refusesForeignDatabase(const QString &url);
 /// Returns `done` if a server would start with this configuration. Otherwise, prints why not and
 /// returns the server's exit code. Problems with files return `failed`, because a restart may
 /// succeed: a certificate may get renewed, or a secret may only be written after the machine has

@@ -232,20 +232,4 @@ void reportListener(CheckReport &report, const process::ListenAddress &address,
             u"%1 is in use by %2 (process %3)"_s.arg(place, holder->program).arg(holder->pid));
 }
 
-bool checkDatabaseChoice(CheckReport &report, ServiceSettings &settings, const QString &url)
-{
-    const ServiceSettings::Comparison found = settings.compareDatabases(url);
-    if (!found.warning.isEmpty())
-        report.warn(u"settings"_s, found.warning);
-    QString fault;
-    try {
-        fault = found.isOtherDatabase ? foreignDatabaseError(url) : QString();
-    } catch (const storage::StorageError &error) {
-        fault = u"DATABASE_URL: "_s + QString::fromUtf8(error.what());
-    }
-    if (!fault.isEmpty())
-        report.bad(u"database"_s, fault);
-    return fault.isEmpty();
-}
-
 } // namespace sb::app

@@ -2,7 +2,6 @@
 #pragma once
 
 #include "server/commands/check_report.h"
-#include "server/commands/service_settings.h"
 #include "server/commands/service_state.h"
 #include "server/config/server_config.h"
 #include "server/platform/database/database.h"
@@ -36,10 +35,5 @@ refusalToListen(const process::ListenAddress &address);
 void reportListener(CheckReport &report, const process::ListenAddress &address,
                     std::optional<QAbstractSocket::SocketError> refusal,
                     const std::optional<ServiceState> &service);
-
-/// Warns if the environment overrides the database in the file given with --env-file. Returns
-/// whether to go on checking the database at `url`.
-[[nodiscard]] bool checkDatabaseChoice(CheckReport &report, ServiceSettings &settings,
-                                       const QString &url);
 
 } // namespace sb::app

@@ -2,9 +2,9 @@
 #include "server/app/file_limit.h"
 #include "server/app/log_setup.h"
 #include "server/commands/commands.h"
-#include "server/commands/dev_database.h"
 #include "server/commands/dev_instance.h"
 #include "server/config/environment_reader.h"
+#include "server/platform/database/conninfo.h"
 #include "shared/process/process_signals.h"
 
 #include <QCoreApplication>
@@ -21,10 +21,10 @@ namespace {
 /// Reads the environment like `serve`, with defaults for development.
 std::optional<config::ServerConfig> devConfiguration(const CommandLine &line)
 {
+    qputenv("SB_ENV", "dev");
     auto config = readConfiguration();
     if (!config)
         return std::nullopt;
-    config->environment = config::Environment::Development;
     if (qEnvironmentVariableIsEmpty("SB_DRAIN_DELAY"))
         config->drainDelay = std::chrono::milliseconds(0);
     if (!line.listen.isEmpty() || qEnvironmentVariableIsEmpty("API_ADDR")) {
@@ -42,6 +42,24 @@ std::optional<config::ServerConfig> devConfiguration(const CommandLine &line)
         config->pagesUrl = config->hasPages ? config->publicUrl : QString();
     }
     return std::move(*config);
+}
+
+/// Unsets libpq's environment variables, which could make a connection to the private PostgreSQL
+/// fail or reach another server. Keeps PGOPTIONS, which only configures the session.
+void unsetPostgresVariables()
+{
+    for (const QString &name : QProcessEnvironment::systemEnvironment().keys()) {
+        if (name.startsWith("PG"_L1) && name != "PGOPTIONS"_L1)
+            qunsetenv(name.toLocal8Bit().constData());
+    }
+}
+
+void printDatabaseChoice(const QString &url)
+{
+    printError(u"Using %1 because %2 is set. Unset it to use a private database."_s.arg(
+        storage::databaseAddressOf(url, QProcessEnvironment::systemEnvironment()).text(),
+        qEnvironmentVariableIsEmpty("DATABASE_URL_FILE") ? u"DATABASE_URL"_s
+                                                         : u"DATABASE_URL_FILE"_s));
 }
 
 void printReady(const QString &url, const std::vector<SeededUser> &users)
@@ -88,8 +106,8 @@ int runDev(const CommandLine &line)
         return exit_codes::usage;
     if (config->databaseUrl.isEmpty())
         unsetPostgresVariables();
-    else if (!confirmDevDatabase(config->databaseUrl))
-        return exit_codes::failed;
+    else
+        printDatabaseChoice(config->databaseUrl);
     for (const QString &name : config::secretVariables())
         qunsetenv(name.toLatin1().constData());
     installLog(config->logLevel);

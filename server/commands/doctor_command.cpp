@@ -8,7 +8,6 @@
 #include "server/audit/audit_stream_repository.h"
 #include "server/commands/dependency_checks.h"
 #include "server/commands/service_settings.h"
-#include "server/commands/settings_file.h"
 #include "server/config/environment_reader.h"
 #include "server/config/serve_refusals.h"
 #include "server/inventory/mount_rules.h"
@@ -19,9 +18,9 @@
 #include "server/policies/workflow_repository.h"
 #include "server/projects/environment_repository.h"
 #include "shared/api/store_names.h"
-#include "shared/codec/file_text.h"
 #include "shared/core/clock.h"
 #include "shared/core/wording.h"
+#include "shared/process/settings_file.h"
 
 #include <algorithm>
 #include <sys/stat.h>
@@ -30,7 +29,6 @@
 
 #include <QDateTime>
 #include <QFile>
-#include <QRegularExpression>
 #include <QSet>
 
 namespace sb::app {
@@ -315,13 +313,14 @@ void checkDisks(CheckReport &report, const QString &databaseFiles)
 }
 
 /// Checks the permissions and syntax of the settings file, which contains secrets. A missing file
-/// is fine, because all settings can come from the environment.
-void checkSettingsFile(CheckReport &report, ServiceSettings &settings)
+/// is fine, because all settings can come from the environment. Returns false if a line is
+/// malformed.
+bool checkSettingsFile(CheckReport &report, ServiceSettings &settings)
 {
     const QString &path = settings.path();
     struct stat facts = {};
     if (::stat(QFile::encodeName(path).constData(), &facts) != 0)
-        return;
+        return true;
     const int mode = static_cast<int>(facts.st_mode & 07777);
     if ((mode & ~maxSettingsMode) != 0)
         report.bad(u"settings"_s,
@@ -329,36 +328,11 @@ void checkSettingsFile(CheckReport &report, ServiceSettings &settings)
                        path, u'0' + QString::number(mode, 8)));
     else
         report.good(u"settings"_s, path + u" is not accessible to other users"_s);
-    const QByteArray content = settings.content().value_or(QByteArray());
-    if (const auto text = codec::fileTextFrom(content);
-        text && text->form.encoding != codec::TextForm::Encoding::Utf8) {
-        report.bad(u"settings"_s,
-                   u"%1 is UTF-16, which systemd cannot read. Save it as UTF-8."_s.arg(path));
-        return;
-    }
-    for (const auto &[number, name] : invalidNames(content)) {
-        if (name.startsWith(QChar(QChar::ByteOrderMark))) {
-            report.bad(u"settings"_s,
-                       u"%1 starts with a byte order mark, so systemd ignores its first line. Save "
-                       u"it as UTF-8 without a byte order mark."_s.arg(path));
-            continue;
-        }
-        // Only include the line's text in the message if it has the form `export NAME`. Any other
-        // text before the `=` could be part of a secret.
-        static const QRegularExpression exported(u"\\Aexport\\s+[A-Z0-9_]+\\z"_s);
-        const QString which =
-            name.contains(exported) ? u"the line “%1=…”"_s.arg(name) : u"line %1"_s.arg(number);
-        report.bad(
-            u"settings"_s,
-            u"%1: systemd ignores %2 and logs it to the journal, including the value. Use "
-            u"the form NAME=value. If the value is a secret, replace it."_s.arg(path, which));
-    }
-    for (const QString &warning : ineffectiveLineWarnings(content, path))
-        report.warn(u"settings"_s, warning);
-    for (const qsizetype number : openComments(content))
-        report.warn(u"settings"_s, u"Line %1 of %2 is a comment that ends with a backslash. Before "
-                                   u"version 254, systemd also ignores the next line."_s.arg(number)
-                                       .arg(path));
+    const QStringList problems =
+        process::settingsFileProblems(settings.content().value_or(QByteArray()), path);
+    for (const QString &problem : problems)
+        report.bad(u"settings"_s, problem);
+    return problems.isEmpty();
 }
 
 void checkEnvironment(CheckReport &report, const config::ServerConfig &config)
@@ -456,7 +430,8 @@ int runDoctor(const CommandLine &line)
     if (state)
         reportService(report, *state);
     ServiceSettings settings(line);
-    checkSettingsFile(report, settings);
+    if (!checkSettingsFile(report, settings))
+        return exit_codes::failed;
     auto service = settings.becomeService(u"DATABASE_URL"_s);
     if (!service && service.error().code == core::ErrorCode::NotFound) {
         report.bad(u"settings"_s, service.error().message);
@@ -467,11 +442,11 @@ int runDoctor(const CommandLine &line)
         return exit_codes::usage;
     }
     const auto reading = config::readEnvironment(QProcessEnvironment::systemEnvironment());
-    const bool isUsable = checkDatabaseChoice(report, settings, reading.config.databaseUrl);
-    if (!checkConfiguration(report, reading) || !isUsable)
+    if (!checkConfiguration(report, reading))
         return exit_codes::failed;
     const config::ServerConfig &config = reading.config;
     outbound::useProxy(reading.proxy);
+    applyTlsDefault(config, config.databaseUrl);
     checkEnvironment(report, config);
     checkTls(report, config);
     checkIdentityProvider(report, config);

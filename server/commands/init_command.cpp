@@ -4,7 +4,6 @@
 #include "server/commands/owner_login.h"
 #include "server/commands/peer_user.h"
 #include "server/commands/service_user.h"
-#include "server/commands/settings_file.h"
 #include "server/commands/trial.h"
 #include "server/commands/trial_mark.h"
 #include "server/config/environment_reader.h"
@@ -20,6 +19,7 @@
 #include "shared/core/base64_text.h"
 #include "shared/core/private_file.h"
 #include "shared/core/wording.h"
+#include "shared/process/settings_file.h"
 
 #include <cstdio>
 #include <unistd.h>
@@ -66,18 +66,21 @@ QString askForEmail()
 Result<QByteArray> contentBefore(const CommandLine &line)
 {
     const QString &path = line.envFile;
-    const auto read = readSettingsFile(path);
+    const auto read = process::readSettingsFile(path);
     if (!read && read.error().code == ErrorCode::NotFound)
         return QByteArray();
     if (!read)
         return failure(ErrorCode::Unavailable, read.error().message + u" Run this as root."_s);
     QByteArray content = viewOf(codec::plainBytes(*read)).toByteArray();
-    const auto known = settingsIn(content);
+    const auto known = process::settingsIn(content);
     if (known.contains(u"DATABASE_URL"_s) || known.contains(u"DATABASE_URL_FILE"_s))
         return failure(ErrorCode::Conflict,
                        path + u" already contains settings. "_s +
                            (line.trialEmail.isEmpty() ? u"Move or rename it first."_s
                                                       : existingDataAdvice + u'\n' + startOfTrial));
+    if (const QStringList problems = process::settingsFileProblems(content, path);
+        !problems.isEmpty())
+        return failure(ErrorCode::InvalidValue, problems.join(u'\n'));
     if (!content.isEmpty() && !content.endsWith('\n'))
         content += '\n';
     return content;
@@ -106,27 +109,26 @@ QByteArray newJwtSecret()
 QByteArray envFile(const QByteArray &before, const QString &databaseUrl)
 {
     const QProcessEnvironment given = QProcessEnvironment::systemEnvironment();
-    const auto known = settingsIn(before);
+    const auto known = process::settingsIn(before);
     const auto isKnown = [&](const QString &name) {
         const auto there = known.find(name);
         return there != known.end() && there->second == given.value(name);
     };
-    QByteArray content =
-        before + "# Created by sb-server init.\n" + settingLine(u"DATABASE_URL"_s, databaseUrl);
+    QByteArray content = before + "# Created by sb-server init.\n" +
+                         process::settingLine(u"DATABASE_URL"_s, databaseUrl);
     if (given.value(u"SB_JWT_SECRET"_s).isEmpty() && given.value(u"SB_JWT_SECRET_FILE"_s).isEmpty())
-        content += settingLine(u"SB_JWT_SECRET"_s, QString::fromLatin1(newJwtSecret()));
+        content += process::settingLine(u"SB_JWT_SECRET"_s, QString::fromLatin1(newJwtSecret()));
     const bool usesAws = given.value(u"SB_KMS_BACKEND"_s) == "aws-kms"_L1;
     QStringList names = given.keys();
     names.sort();
     for (const QString &name : names) {
-        const bool isMadeHere = name == "DATABASE_URL"_L1 || name == "DATABASE_URL_FILE"_L1;
         // Don't copy AWS_* variables unless the key service is AWS KMS, because the administrator
         // uses those credentials for something else.
         const bool isForeign = name.startsWith("AWS_"_L1) && !usesAws;
         // An empty variable counts as unset.
-        if (isSetting(name) && !isMadeHere && !isForeign && !given.value(name).isEmpty() &&
+        if (process::isSetting(name) && !isForeign && !given.value(name).isEmpty() &&
             !isKnown(name))
-            content += settingLine(name, given.value(name));
+            content += process::settingLine(name, given.value(name));
     }
     return content;
 }
@@ -174,13 +176,15 @@ bool isFit(const config::ServerConfig &config)
 }
 
 /// Tests the settings as the service's user, because root can access more files and may have its
-/// own AWS credentials. Returns the exit code.
-int checkSettings(const QString &serviceUser)
+/// own AWS credentials. Also applies their TLS default to `maintenanceUrl`. Returns the exit code.
+int checkSettings(const QString &serviceUser, const QString &maintenanceUrl)
 {
     const ServiceUser service(serviceUser);
     const auto config = readConfiguration();
     if (config && !isFit(*config))
         return exit_codes::usage;
+    if (config)
+        applyTlsDefault(*config, maintenanceUrl);
     const auto keys = config ? checkKeys(*config) : Result<void>();
     if (!keys)
         printError(keys.error().message);
@@ -191,8 +195,9 @@ int checkSettings(const QString &serviceUser)
     return config ? exit_codes::failed : exit_codes::usage;
 }
 
-/// Returns Unavailable when PostgreSQL is too old. Returns Conflict when the server's role already
-/// exists and --take-over is missing, because another server may use that role.
+/// Returns Unavailable when PostgreSQL is too old. Returns Conflict when the database belongs to
+/// another application, or when the server's role already exists and --take-over is missing,
+/// because another server may use that role.
 Result<void> checkCluster(const QString &maintenanceUrl, const CommandLine &line)
 {
     const PeerUser administrator(maintenanceUrl);
@@ -216,6 +221,13 @@ Result<void> checkCluster(const QString &maintenanceUrl, const CommandLine &line
             ErrorCode::Conflict,
             u"The database “%1” or the role “%2” already exists. Nothing was changed.\n%3"_s.arg(
                 line.databaseName, line.appRole, existingDataAdvice));
+    if (storage::hasDatabase(maintenance, line.databaseName)) {
+        const QString fault = storage::foreignTablesFault(storage::Database(
+            {.url = storage::conninfoWith(maintenanceUrl, {{u"dbname"_s, line.databaseName}}),
+             .applicationName = u"sb-server init"_s}));
+        if (!fault.isEmpty())
+            return failure(ErrorCode::Conflict, fault + u" Nothing was changed."_s);
+    }
     if (line.takesOver || !storage::hasRole(maintenance, line.appRole))
         return {};
     return failure(ErrorCode::Conflict, uR"(The role “%1” already exists. Nothing was changed.
@@ -300,6 +312,17 @@ Result<QString> prepareDatabase(const QString &maintenanceUrl, const CommandLine
     return databaseUrl;
 }
 
+/// Requires a second factor unless the operator has made a choice, or the installation already has
+/// users. `envFile()` copies the setting from the environment.
+void requireSecondFactorIfNew(const QString &databaseUrl)
+{
+    const storage::Database database({.url = databaseUrl, .applicationName = u"sb-server init"_s});
+    const services::AuditLog auditLog;
+    const services::UnitOfWork unitOfWork(database, auditLog);
+    if (services::UserService(unitOfWork).isEmpty())
+        adopt({{u"SB_SECOND_FACTOR"_s, u"required"_s}});
+}
+
 Result<void> writeSettings(const CommandLine &line, const QByteArray &before,
                            const QString &databaseUrl)
 {
@@ -370,8 +393,10 @@ void printNext(const CommandLine &line)
           << u"export SB_SERVER=%1\n     Also set SB_CA_FILE if the system does not trust the "
              u"issuer."_s.arg(address)
           << u"sbctl login %1, then sbctl passwd, then sbctl login %1 with the new password"_s.arg(
-                 line.email)
-          << u"Add an agent for your secret store (docs/agents.md). Requests cannot run without "
+                 line.email);
+    if (config.requiresSecondFactor)
+        steps << u"sbctl second-factor enable (you will need an authenticator app)"_s;
+    steps << u"Add an agent for your secret store (docs/agents.md). Requests cannot run without "
              u"one."_s
           << u"Set up login for your team, with an identity provider (docs/sign-in.md) or local "
              u"users (docs/access.md)."_s;
@@ -418,6 +443,8 @@ int install(const CommandLine &line, const QByteArray &before, const std::option
         return endInit(databaseUrl.error());
     if (const auto added = trial ? trial->addAccounts(*databaseUrl) : Result<void>(); !added)
         return endInit(added.error());
+    if (!trial)
+        requireSecondFactorIfNew(*databaseUrl);
     if (const auto written = writeSettings(line, before, *databaseUrl); !written)
         return endInit(written.error());
     noteInUse(line);
@@ -456,7 +483,10 @@ int runInit(const CommandLine &given)
         return endInit(before.error());
     if (const auto writable = core::probePrivateFile(line.envFile); !writable)
         return endInit(writable.error());
-    adopt(settingsIn(*before));
+    // These are replaced, and may belong to another application.
+    qunsetenv("DATABASE_URL");
+    qunsetenv("DATABASE_URL_FILE");
+    adopt(process::settingsIn(*before));
     std::optional<Trial> trial;
     if (!line.trialEmail.isEmpty()) {
         line.email = line.trialEmail;
@@ -465,12 +495,13 @@ int runInit(const CommandLine &given)
             return endInit(prepared.error());
         trial = std::move(*prepared);
     }
-    // Check the settings before prompting for more input, because missing settings can't be entered
-    // at a prompt.
-    if (const int checked = checkSettings(*serviceUser); checked != exit_codes::done)
-        return checked;
     if (line.maintenanceUrl.isEmpty())
         line.maintenanceUrl = u"postgresql:///postgres"_s;
+    // Check the settings before prompting for more input, because missing settings can't be entered
+    // at a prompt.
+    if (const int checked = checkSettings(*serviceUser, line.maintenanceUrl);
+        checked != exit_codes::done)
+        return checked;
     if (const QString fault = storage::validateConninfo(line.maintenanceUrl); !fault.isEmpty()) {
         printError(u"--database-url "_s + fault);
         return exit_codes::usage;

@@ -149,6 +149,12 @@ int migrateDatabase(const QString &url, const QString &appRole)
 int runMigrate(const CommandLine &line)
 {
     ServiceSettings settings(line);
+    // After a migration, the running version may no longer work, so the new one must be able to
+    // start.
+    if (const auto fit = settings.checkServiceOfSameDatabase(); !fit) {
+        printError(fit.error().message);
+        return exit_codes::usage;
+    }
     return asOwner(settings, mayServiceMigrate,
                    [&](const QString &url) { return migrateDatabase(url, line.appRole); });
 }

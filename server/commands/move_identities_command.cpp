@@ -18,7 +18,7 @@ int runMoveIdentities(const CommandLine &line)
     const auto config = readConfiguration();
     if (!config || !hasDatabase(*config))
         return exit_codes::usage;
-    if (!settings.confirmDatabase(config->databaseUrl))
+    if (refusesForeignDatabase(config->databaseUrl))
         return exit_codes::failed;
     const QString &issuer = config->providerLogin.client.issuer;
     if (issuer.isEmpty() || issuer == line.oldIssuer) {

@@ -65,29 +65,24 @@ int asOwner(ServiceSettings &settings, const std::function<bool(const QString &u
             const std::function<int(const QString &url)> &work)
 {
     const bool isRoot = ::geteuid() == 0;
-    const bool usesService = !isInEnvironment(u"DATABASE_URL"_s) &&
-                             (settings.isNamed() || (isRoot && QFile::exists(settings.path())));
+    const bool hasFile = settings.isNamed() || (isRoot && QFile::exists(settings.path()));
+    const bool usesService = hasFile && !isInEnvironment(u"DATABASE_URL"_s);
     const QString socketDirectory = qEnvironmentVariable("PGHOST");
     QString served;
     {
-        const auto service = usesService ? settings.becomeService(u"DATABASE_URL"_s) : nullptr;
+        const auto service = hasFile ? settings.becomeService(u"DATABASE_URL"_s) : nullptr;
         if (!service) {
             printError(service.error().message);
             return exit_codes::usage;
         }
-        if (usesService && settings.isNamed())
-            warnOfIneffectiveLines(settings);
-        const auto config = readConfiguration();
+        const auto config = readDatabaseConfiguration();
         if (!config || !hasDatabase(*config))
             return exit_codes::usage;
         served = config->databaseUrl;
-        // If libpq might misparse part of the password as the host, port or database, test the
-        // connection first, so that a failure throws with the real cause. Otherwise, pg_dump would
-        // print that part of the password, and `administratorsUrl` would mistake it for a remote
-        // host.
-        if (storage::mayShowPassword(served))
-            (void)ownerOfTables(served);
-        if (!settings.confirmDatabase(served))
+        // This also tests the connection, so that a failure throws with the real cause. If libpq
+        // misparses part of the password as the host, port or database, pg_dump would print that
+        // part, and `administratorsUrl` would mistake it for a remote host.
+        if (refusesForeignDatabase(served))
             return exit_codes::failed;
         if (!usesService || isEnough(served))
             return work(served);

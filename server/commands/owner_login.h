@@ -13,10 +13,11 @@ namespace sb::app {
 /// Calls `work` with a database URL, as the system user who can log in with it, and returns its
 /// exit code. If there is no usable URL, prints why and returns an error code.
 ///
-/// DATABASE_URL in the environment takes precedence. Otherwise, the URL in the settings file is
-/// used if `isEnough` accepts it. For users other than root, the file is only read if it's given
-/// with --env-file. If that URL isn't enough, root logs in to the same database as the local
-/// PostgreSQL administrator, and switches to the owner role.
+/// DATABASE_URL in the environment takes precedence, but must name the same database as a file
+/// given with --env-file. Otherwise, the URL in the settings file is used if `isEnough` accepts it.
+/// For users other than root, the file is only read if it's given with --env-file. If that URL
+/// isn't enough, root logs in to the same database as the local PostgreSQL administrator, and
+/// switches to the owner role.
 [[nodiscard]] int asOwner(ServiceSettings &settings,
                           const std::function<bool(const QString &url)> &isEnough,
                           const std::function<int(const QString &url)> &work);

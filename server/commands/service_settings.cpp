@@ -1,11 +1,9 @@
 #include "server/commands/service_settings.h"
 
-#include "server/commands/commands.h"
-#include "server/commands/settings_file.h"
+#include "server/config/environment_reader.h"
 #include "server/platform/database/conninfo.h"
-#include "server/platform/database/provisioning.h"
-#include "shared/core/wording.h"
 #include "shared/process/setting_source.h"
+#include "shared/process/settings_file.h"
 
 #include <unistd.h>
 
@@ -29,11 +27,11 @@ const QString databaseFileVariable = u"DATABASE_URL_FILE"_s;
 QStringList replaceSettings(const QByteArray &content)
 {
     const QProcessEnvironment before = QProcessEnvironment::systemEnvironment();
-    const auto settings = settingsIn(content);
+    const auto settings = process::settingsIn(content);
     QStringList replaced;
     for (const QString &name : before.keys()) {
         // Also unset libpq's variables (PGHOST, …), because the service doesn't inherit them.
-        if (!isSetting(name) && !name.startsWith("PG"_L1))
+        if (!process::isSetting(name) && !name.startsWith("PG"_L1))
             continue;
         qunsetenv(name.toUtf8().constData());
         if (!settings.contains(name) || settings.at(name) != before.value(name))
@@ -58,6 +56,41 @@ std::optional<storage::DatabaseAddress> databaseIn(const QProcessEnvironment &se
     return storage::databaseAddressOf(url, settings);
 }
 
+/// Returns why `settings` may not name the same database as the environment, or an empty string.
+/// The roles may differ.
+QString validateSameDatabase(const QProcessEnvironment &settings, const QString &path)
+{
+    const QProcessEnvironment here = QProcessEnvironment::systemEnvironment();
+    const QString variable =
+        here.value(databaseVariable).isEmpty() ? databaseFileVariable : databaseVariable;
+    const auto used = databaseIn(here);
+    const auto named = databaseIn(settings);
+    if (used && named)
+        return named->isSameAs(*used) ? QString()
+                                      : u"%1 names %2, but %3 names %4."_s.arg(
+                                            variable, used->text(), path, named->text());
+    if (settings.value(variable) == here.value(variable))
+        return {};
+    return u"%1 is set, and %2 may name a different database, because one of the two has no "
+           u"usable database URL."_s.arg(variable, path);
+}
+
+Result<void> refuseIfAny(const QStringList &problems)
+{
+    if (problems.isEmpty())
+        return {};
+    return failure(ErrorCode::InvalidValue, problems.join(u'\n'));
+}
+
+/// Checks a file that the command doesn't load.
+Result<void> checkForTypos(const QByteArray &content, const QString &path)
+{
+    QStringList problems = process::settingsFileProblems(content, path);
+    for (const QString &typo : config::typosIn(process::environmentIn(content)))
+        problems.append(path + u": "_s + typo);
+    return refuseIfAny(problems);
+}
+
 } // namespace
 
 bool isInEnvironment(const QString &name)
@@ -70,14 +103,13 @@ ServiceSettings::ServiceSettings(const CommandLine &line)
     : m_path(line.envFile), m_serviceUser(line.serviceUser),
       // webhook-secret and recover --new-key only read a secret or key from the file, not the
       // database. So for them, isNamed() is false even with --env-file.
-      m_isNamed(line.namesEnvFile && line.command != Command::WebhookSecret && !line.takesNewKey),
-      m_environmentHasDatabase(isInEnvironment(databaseVariable))
+      m_isNamed(line.namesEnvFile && line.command != Command::WebhookSecret && !line.takesNewKey)
 {}
 
 const Result<QByteArray> &ServiceSettings::content()
 {
     if (!m_content)
-        m_content = readSettingsFile(m_path);
+        m_content = process::readSettingsFile(m_path);
     return *m_content;
 }
 
@@ -86,19 +118,18 @@ Result<QStringList> ServiceSettings::load()
     const Result<QByteArray> &read = content();
     if (!read)
         return failure(ErrorCode::Unavailable, read.error().message);
-    // Don't include the invalid name in the message, because it could be part of a secret that
-    // spans several lines.
-    if (!invalidNames(*read).empty())
-        return failure(ErrorCode::InvalidValue,
-                       u"%1 contains an invalid variable name. Write NAME=value without “export”, "
-                       "and save the file as UTF-8 without a byte order mark."_s.arg(m_path));
+    if (const auto fit = refuseIfAny(process::settingsFileProblems(*read, m_path)); !fit)
+        return failure(fit);
     return replaceSettings(*read);
 }
 
 Result<std::unique_ptr<ServiceUser>> ServiceSettings::becomeService(const QString &needed)
 {
-    if (isInEnvironment(needed))
+    if (isInEnvironment(needed)) {
+        if (const auto fit = m_isNamed ? checkNamedFile() : Result<void>(); !fit)
+            return failure(fit);
         return nullptr;
+    }
     const Result<QByteArray> &read = content();
     const bool isMissing = !read && read.error().code == ErrorCode::NotFound;
     if (isMissing && !m_isNamed)
@@ -110,74 +141,32 @@ Result<std::unique_ptr<ServiceUser>> ServiceSettings::becomeService(const QStrin
         return failure(read.error().code,
                        read.error().message +
                            (isMissing || ::geteuid() == 0 ? QString() : u" Run this as root."_s));
-    replaceSettings(*read);
+    if (const auto loaded = load(); !loaded)
+        return failure(loaded);
     return std::make_unique<ServiceUser>(*user);
 }
 
-ServiceSettings::Comparison ServiceSettings::compareDatabases(const QString &url)
+Result<void> ServiceSettings::checkNamedFile()
 {
-    if (!m_isNamed || !m_environmentHasDatabase || url.isEmpty() ||
-        !storage::validateConninfo(url).isEmpty())
-        return {};
-    const QProcessEnvironment here = QProcessEnvironment::systemEnvironment();
-    const storage::DatabaseAddress used = storage::databaseAddressOf(url, here);
-    const QString choice = u"Using %1 and ignoring %2, because %3 is set in the environment."_s.arg(
-        used.text(), m_path,
-        here.value(databaseVariable).isEmpty() ? databaseFileVariable : databaseVariable);
     const Result<QByteArray> &read = content();
     if (!read)
-        return {.warning = read.error().message + u' ' + choice};
-    QProcessEnvironment settings;
-    for (const auto &[name, value] : settingsIn(*read))
-        settings.insert(name, value);
-    const auto isSameAsHere = [&](const QString &name) {
-        return settings.value(name).isEmpty() || settings.value(name) == here.value(name);
-    };
-    const bool hasDatabaseSetting =
-        settings.contains(databaseVariable) || settings.contains(databaseFileVariable);
-    if (hasDatabaseSetting && isSameAsHere(databaseVariable) && isSameAsHere(databaseFileVariable))
+        return failure(read);
+    if (const auto fit = checkForTypos(*read, m_path); !fit)
+        return fit;
+    const QString fault = validateSameDatabase(process::environmentIn(*read), m_path);
+    if (fault.isEmpty())
         return {};
-    const auto named = databaseIn(settings);
-    if (!named)
-        return {.warning = u"%1 Could not check whether %2 names the same database."_s.arg(choice,
-                                                                                           m_path)};
-    if (named->isSameAs(used))
-        return {};
-    return {.warning =
-                u"%1 To use %2 from %3, unset that variable."_s.arg(choice, named->text(), m_path),
-            .isOtherDatabase = true};
+    return failure(ErrorCode::InvalidValue, fault + u" Unset that variable, or omit --env-file."_s);
 }
 
-bool ServiceSettings::confirmDatabase(const QString &url)
+Result<void> ServiceSettings::checkServiceOfSameDatabase()
 {
-    const Comparison found = compareDatabases(url);
-    if (!found.warning.isEmpty())
-        printError(u"warning: "_s + found.warning);
-    const QString refusal = found.isOtherDatabase ? foreignDatabaseError(url) : QString();
-    if (!refusal.isEmpty())
-        printError(refusal + u" Nothing was changed."_s);
-    return refusal.isEmpty();
-}
-
-void warnOfIneffectiveLines(ServiceSettings &settings)
-{
-    const QByteArray content = settings.content().value_or(QByteArray());
-    for (const QString &warning : ineffectiveLineWarnings(content, settings.path()))
-        printError(u"warning: "_s + warning);
-    for (const NamedLine &invalid : invalidNames(content))
-        printError(u"warning: Line %1 of %2 has an invalid variable name. Write NAME=value without "
-                   u"“export”, and save the file as UTF-8 without a byte order mark."_s.arg(
-                       QString::number(invalid.number), settings.path()));
-}
-
-QString foreignDatabaseError(const QString &url)
-{
-    const storage::DatabaseSummary found = storage::summaryOf(
-        storage::Database({.url = url, .applicationName = u"sb-server settings"_s}));
-    if (!found.hasOnlyForeignTables)
+    if (m_isNamed || !isInEnvironment(databaseVariable))
         return {};
-    return u"The database %1 contains another application's tables, and none of Secret "
-           u"Broker's."_s.arg(core::quoted(found.name));
+    const Result<QByteArray> &read = content();
+    if (!read || !validateSameDatabase(process::environmentIn(*read), m_path).isEmpty())
+        return {};
+    return checkForTypos(*read, m_path);
 }
 
 } // namespace sb::app

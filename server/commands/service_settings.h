@@ -30,7 +30,7 @@ public:
 
     /// Replaces the settings in this process's environment with those in the file, without
     /// switching users. Returns the names of the settings that were removed or changed. Fails with
-    /// Unavailable if the file can't be read, and with InvalidValue if it is malformed.
+    /// Unavailable if the file can't be read, and with InvalidValue if a line is malformed.
     [[nodiscard]] core::Result<QStringList> load();
 
     /// Replaces the settings in this process's environment with those in the file, as systemd
@@ -39,38 +39,22 @@ public:
     ///
     /// Returns nullptr and changes nothing if the environment already sets `needed` or
     /// `needed`_FILE, as in a container, or if the default file is missing. Fails with NotFound if
-    /// a file given with `--env-file` is missing. Throws the same exceptions as ServiceUser.
+    /// a file given with `--env-file` is missing, and with InvalidValue if a line is malformed or
+    /// if that file and the environment name different databases. Throws the same exceptions as
+    /// ServiceUser.
     [[nodiscard]] core::Result<std::unique_ptr<ServiceUser>> becomeService(const QString &needed);
 
-    struct Comparison
-    {
-        /// Empty if there is nothing to warn about.
-        QString warning = {};
-        bool isOtherDatabase = false;
-    };
-
-    /// Compares the database in use, at `url`, with the one in the file given with --env-file. This
-    /// only matters if the environment overrides that file.
-    [[nodiscard]] Comparison compareDatabases(const QString &url);
-
-    /// Prints the warning of compareDatabases() and the error of foreignDatabaseError(), if any.
-    /// Returns whether the command may continue. Throws StorageError.
-    [[nodiscard]] bool confirmDatabase(const QString &url);
+    /// Checks the default file for typos if it names the same database as the environment. The
+    /// service will then start with that file, although the command doesn't use it.
+    [[nodiscard]] core::Result<void> checkServiceOfSameDatabase();
 
 private:
+    [[nodiscard]] core::Result<void> checkNamedFile();
+
     QString m_path;
     QString m_serviceUser;
     bool m_isNamed;
-    bool m_environmentHasDatabase;
     std::optional<core::Result<QByteArray>> m_content;
 };
-
-/// Prints a warning for each line of the file that has an invalid name, or that starts with a
-/// setting's name but doesn't set it.
-void warnOfIneffectiveLines(ServiceSettings &settings);
-
-/// Returns why a command must not use the database at `url` instead of the one in its settings
-/// file, or an empty string. Throws StorageError.
-[[nodiscard]] QString foreignDatabaseError(const QString &url);
 
 } // namespace sb::app

@@ -4,7 +4,6 @@
 #include "server/commands/commands.h"
 #include "server/commands/dependency_checks.h"
 #include "server/commands/service_user.h"
-#include "server/commands/settings_file.h"
 #include "server/identity/login/password_rules.h"
 #include "server/identity/users/user_service.h"
 #include "server/platform/common/email_rules.h"
@@ -14,6 +13,7 @@
 #include "shared/core/private_file.h"
 #include "shared/core/wording.h"
 #include "shared/process/secret_prompt.h"
+#include "shared/process/settings_file.h"
 
 #include <cerrno>
 #include <pwd.h>
@@ -147,7 +147,7 @@ Result<bool> makeTrialAgent(const services::UnitOfWork &unitOfWork, const Comman
     if (!file.open(QIODevice::ReadOnly))
         return failure(ErrorCode::Unavailable, file.fileName() + u": "_s + file.errorString());
     const QByteArray before = file.readAll();
-    const auto known = settingsIn(before);
+    const auto known = process::settingsIn(before);
     // The agent's package only sets the key file. An agent with additional settings may have access
     // to real secrets, so leave it alone.
     const auto key = known.find(agentKeySetting);
@@ -170,7 +170,7 @@ Result<bool> makeTrialAgent(const services::UnitOfWork &unitOfWork, const Comman
                                            {u"SB_FILE_ROOT"_s, *root}};
     QByteArray content = before + "\n# Created by sb-server init --trial.\n";
     for (const auto &[name, value] : added)
-        content += settingLine(name, value);
+        content += process::settingLine(name, value);
     if (const auto written = core::writePrivateFile(file.fileName(), content); !written)
         return failure(written);
     print(u"ok: the agent “trial” serves the files in %1"_s.arg(*root));

@@ -2,7 +2,6 @@
 
 #include "server/config/kms_reader.h"
 #include "server/config/provider_login_reader.h"
-#include "server/config/setting_slips.h"
 #include "server/platform/common/email_rules.h"
 #include "server/platform/crypto/jwt.h"
 #include "shared/codec/json_reader.h"
@@ -78,8 +77,14 @@ std::vector<std::pair<QHostAddress, int>> networks(SettingSource &settings, cons
     for (const QString &entry : entries) {
         const auto [address, bits] = QHostAddress::parseSubnet(entry.trimmed());
         if (address.isNull())
-            settings.addProblem(name, u"must be a comma-separated list of addresses or networks, "
-                                      u"such as 10.0.0.1,10.1.0.0/16"_s);
+            settings.addMalformed(name, u"must be a comma-separated list of addresses or networks, "
+                                        u"such as 10.0.0.1,10.1.0.0/16"_s);
+        // Qt parses `10.0.0` as a network, but it may be an incomplete address.
+        else if (!entry.contains(u'/') && !entry.contains(u':') && bits < 32)
+            settings.addMalformed(name,
+                                  u"contains the incomplete address %1. Write it out in "
+                                  u"full, or write %2/%3 for the whole network"_s.arg(
+                                      entry.trimmed(), address.toString(), QString::number(bits)));
         else
             found.emplace_back(address, bits);
     }
@@ -342,11 +347,9 @@ void readGitops(SettingSource &settings, ServerConfig &config)
                             u"must be at least 11 if SB_GITOPS_ENABLED is true"_s);
 }
 
-} // namespace
-
-EnvironmentReading readEnvironment(const QProcessEnvironment &environment)
+/// Reads all settings. The problems stay in `settings`.
+EnvironmentReading readSettings(SettingSource &settings)
 {
-    SettingSource settings(environment);
     EnvironmentReading reading;
     readEdge(settings, reading.config);
     readDatabase(settings, reading.config);
@@ -359,12 +362,65 @@ EnvironmentReading readEnvironment(const QProcessEnvironment &environment)
     readGitops(settings, reading.config);
     readNotifications(settings, reading.config.notifications);
     reading.proxy = outbound::readProxy(settings);
+    return reading;
+}
 
+/// Adds the unknown names to the problems or, with SB_ENV=dev, to the warnings.
+void addUnknownNames(const SettingSource &settings, EnvironmentReading &reading)
+{
+    // These prefixes are narrow, because other programs also use names such as DATABASE_HOST and
+    // API_KEY.
+    const QStringList unknown =
+        settings.unknownNames({u"DATABASE_URL"_s, u"DATABASE_MAX"_s, u"DATABASE_CONN"_s,
+                               u"API_ADDR"_s, u"API_ADR"_s, u"API_SHUT"_s});
+    if (reading.config.environment == Environment::Development) {
+        reading.warnings += unknown;
+    } else if (!unknown.isEmpty()) {
+        reading.problems += unknown;
+        reading.hasProblemInFile = false;
+    }
+}
+
+EnvironmentReading readTypos(QProcessEnvironment environment)
+{
+    // Don't open the real files. One may be a pipe, which can only be read once.
+    for (const QString &name : environment.keys()) {
+        if (name.endsWith("_FILE"_L1) && !environment.value(name).isEmpty())
+            environment.insert(name, u"/dev/null"_s);
+    }
+    SettingSource settings(environment);
+    EnvironmentReading reading;
+    reading.config.environment = readSettings(settings).config.environment;
+    reading.problems = settings.malformed();
+    addUnknownNames(settings, reading);
+    return reading;
+}
+
+} // namespace
+
+QStringList typosIn(const QProcessEnvironment &environment)
+{
+    return readTypos(environment).problems;
+}
+
+EnvironmentReading readDatabaseSettings(const QProcessEnvironment &environment)
+{
+    EnvironmentReading reading = readTypos(environment);
+    SettingSource settings(environment);
+    readDatabase(settings, reading.config);
+    reading.problems += settings.problems();
+    reading.problems.removeDuplicates();
+    return reading;
+}
+
+EnvironmentReading readEnvironment(const QProcessEnvironment &environment)
+{
+    SettingSource settings(environment);
+    EnvironmentReading reading = readSettings(settings);
     reading.problems = settings.problems();
     reading.hasProblemInFile = settings.hasProblemInFile();
-    reading.warnings = settings.unknownNameWarnings();
+    addUnknownNames(settings, reading);
     reading.warnings.append(settings.quoteWarnings());
-    reading.warnings.append(slipsIn(environment));
     if (reading.config.tlsTerminated && reading.config.trustedProxies.empty())
         reading.warnings.append(u"SB_TLS_TERMINATED is true, but SB_TRUSTED_PROXIES is not set. "
                                 u"Set it to the proxy's address. Otherwise, a few incorrect "

@@ -25,6 +25,14 @@ struct EnvironmentReading
 
 [[nodiscard]] EnvironmentReading readEnvironment(const QProcessEnvironment &environment);
 
+/// Reads only the database settings and SB_ENV, for commands that use nothing else. Typos in other
+/// settings are problems too, but missing settings and files are not.
+[[nodiscard]] EnvironmentReading readDatabaseSettings(const QProcessEnvironment &environment);
+
+/// Returns the unknown names and malformed values that would keep a server from starting. Does not
+/// open the files that the settings refer to.
+[[nodiscard]] QStringList typosIn(const QProcessEnvironment &environment);
+
 /// Returns the variables that may contain a secret. They must be removed from the environment
 /// before a child process inherits it.
 [[nodiscard]] const QStringList &secretVariables();

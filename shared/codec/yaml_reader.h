@@ -3,12 +3,11 @@
 
 #include "shared/core/result.h"
 
-#include <vector>
-
 #include <QByteArrayView>
 #include <QHash>
 #include <QJsonValue>
 #include <QString>
+#include <QStringList>
 
 namespace sb::codec {
 
@@ -21,34 +20,24 @@ enum class YamlReading {
     /// tags have no effect. This way, a value that someone sees in the file can't be replaced by
     /// another one.
     Literal,
-    /// Reads scalars like Literal, and merges like Typed. This is for files that agents up to
-    /// version 0.4.0 accepted at startup, so errors in them are reported as YamlSlip warnings. If a
-    /// key is repeated, the first one wins.
+    /// Reads scalars like Literal, and merges and tags like Typed.
+    Textual,
+    /// Like Textual, but reports errors in the file as warnings where possible. This is for files
+    /// that belong to other programs. If a key is repeated, the first one wins.
     Lenient,
-    /// Like Lenient, but below the top level, the last of the repeated keys wins.
-    LenientLastKey,
 };
 
 /// Maps JSON pointers (RFC 6901) to 1-based line numbers. A member's line is that of its key.
 /// Values inside an alias have no entry, and neither do values with a very long pointer.
 using Lines = QHash<QString, int>;
 
-/// An error that a lenient reading tolerated.
-struct YamlSlip
-{
-    /// States the line, the cause and what is ignored. It never quotes a value.
-    QString message = {};
-    /// For a repeated key: its name, and the value that is ignored.
-    QString key = {};
-    QJsonValue ignored = {};
-};
-
 struct YamlFile
 {
     QJsonValue value = {};
     Lines lines = {};
-    /// At most the first 100.
-    std::vector<YamlSlip> slips = {};
+    /// The first 100 errors that a lenient reading tolerated. Each states the line, the cause and
+    /// what is ignored, and never quotes a value.
+    QStringList warnings = {};
 };
 
 /// Parses a YAML file in any encoding that fileTextFrom accepts. Fails with InvalidValue for:

@@ -20,7 +20,7 @@ constexpr qsizetype punctuationBytes = 4;
 /// Pointers need their own limit, because a key is repeated in the pointer of every value below it,
 /// and no other limit counts that.
 constexpr qsizetype maxPointerLength = 128;
-constexpr std::size_t maxSlips = 100;
+constexpr qsizetype maxWarnings = 100;
 
 void addMissing(QJsonObject &object, const QJsonObject &more)
 {
@@ -32,13 +32,12 @@ void addMissing(QJsonObject &object, const QJsonObject &more)
 
 } // namespace
 
-void YamlTree::passOver(const YamlMisfit &fault, const QString &effect, YamlSlip slip)
+void YamlTree::passOver(const YamlMisfit &fault, const QString &effect)
 {
     if (!isLenient())
         throw YamlMisfit(fault);
-    slip.message = QString::fromUtf8(fault.what()) + u' ' + effect;
-    if (m_file.slips.size() < maxSlips)
-        m_file.slips.push_back(std::move(slip));
+    if (m_file.warnings.size() < maxWarnings)
+        m_file.warnings.append(QString::fromUtf8(fault.what()) + u' ' + effect);
 }
 
 void YamlTree::addScalar(Start start, Node node)
@@ -82,11 +81,6 @@ bool YamlTree::expectsKey() const
     return !m_open.empty() && m_open.back().isObject && !m_open.back().key;
 }
 
-bool YamlTree::keepsFirstKey() const
-{
-    return m_reading != YamlReading::LenientLastKey || m_open.size() == 1;
-}
-
 std::optional<QString> YamlTree::begin(int line, const Node &node)
 {
     m_values += expectsKey() ? 0 : node.values;
@@ -116,7 +110,7 @@ std::optional<QString> YamlTree::recordLine(int line)
     const std::optional<QString> name =
         parent.key ? parent.key->text : QString::number(parent.elements.size());
     if (!parent.pointer || !name || parent.pointer->size() + name->size() > maxPointerLength ||
-        (keepsFirstKey() && parent.members.contains(*name)))
+        parent.members.contains(*name))
         return std::nullopt;
     QString pointer = core::jsonPointer(*parent.pointer, *name);
     m_file.lines.insert(pointer, parent.key ? parent.keyLine : line);
@@ -161,16 +155,11 @@ void YamlTree::addMember(const QString &name, const QJsonValue &value)
 {
     Container &parent = m_open.back();
     if (parent.members.contains(name)) {
-        const int before = parent.memberLines.value(name);
-        const bool keepsFirst = keepsFirstKey();
         passOver({parent.keyLine, u"%1 appears twice."_s.arg(core::quoted(name))},
-                 u"The one on line %1 is ignored."_s.arg(keepsFirst ? parent.keyLine : before),
-                 {.key = name, .ignored = keepsFirst ? value : parent.members.value(name)});
-        if (keepsFirst)
-            return;
+                 u"The one on line %1 is ignored."_s.arg(parent.keyLine));
+        return;
     }
     parent.members.insert(name, value);
-    parent.memberLines.insert(name, parent.keyLine);
 }
 
 /// Handles `<<: *base` and `<<: [*first, *second]`. If several sources have the same member, the

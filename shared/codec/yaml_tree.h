@@ -48,14 +48,11 @@ public:
 
     YamlTree(YamlReading reading, qsizetype maxBytes) : m_reading(reading), m_maxBytes(maxBytes) {}
 
-    [[nodiscard]] bool isLenient() const
-    {
-        return m_reading == YamlReading::Lenient || m_reading == YamlReading::LenientLastKey;
-    }
+    [[nodiscard]] bool isLenient() const { return m_reading == YamlReading::Lenient; }
 
-    /// Throws `fault`, or records it as a slip if the reading is lenient. `effect` describes what
-    /// is ignored.
-    void passOver(const YamlMisfit &fault, const QString &effect, YamlSlip slip = {});
+    /// Throws `fault`, or records it as a warning if the reading is lenient. `effect` describes
+    /// what is ignored.
+    void passOver(const YamlMisfit &fault, const QString &effect);
 
     void addScalar(Start start, Node node);
     void addAlias(int line, std::size_t anchor);
@@ -80,13 +77,10 @@ private:
         /// The key whose value comes next.
         std::optional<Node> key = {};
         int keyLine = 0;
-        /// The line of the key of each member.
-        QHash<QString, int> memberLines = {};
         Node sums = {};
     };
 
     [[nodiscard]] bool expectsKey() const;
-    [[nodiscard]] bool keepsFirstKey() const;
     /// Checks the limits for a new node. Returns its JSON pointer if its line is recorded.
     std::optional<QString> begin(int line, const Node &node);
     std::optional<QString> recordLine(int line);

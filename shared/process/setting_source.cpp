@@ -2,6 +2,7 @@
 
 #include "shared/codec/plain_bytes.h"
 #include "shared/core/duration_text.h"
+#include "shared/core/nearest_word.h"
 #include "shared/core/private_file.h"
 #include "shared/core/setting_quotes.h"
 #include "shared/core/wording.h"
@@ -10,6 +11,7 @@
 #include <utility>
 
 #include <QFile>
+#include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
 
@@ -22,6 +24,33 @@ QString durationWords(std::chrono::milliseconds duration)
 {
     const qint64 ms = duration.count();
     return ms % 1000 == 0 ? u"%1s"_s.arg(ms / 1000) : u"%1ms"_s.arg(ms);
+}
+
+/// An administrator's shell or a pipeline often sets these.
+bool isSbctlSetting(const QString &name)
+{
+    static const QStringList names{
+        u"SB_SERVER"_s,          u"SB_CA_FILE"_s,  u"SB_TOKEN_FILE"_s,   u"SB_SIGNING_KEY"_s,
+        u"SB_SERVICE_ACCOUNT"_s, u"SB_ID_TOKEN"_s, u"SB_ID_TOKEN_FILE"_s};
+    return names.contains(name);
+}
+
+/// Kubernetes gives each pod variables such as SB_SERVER_SERVICE_HOST and SB_SERVER_PORT if its
+/// namespace has a Service named `sb-server`.
+bool isServiceLink(const QString &name, const QProcessEnvironment &environment)
+{
+    static const QRegularExpression part(u"_(?=SERVICE_HOST\\z|(SERVICE_)?PORT(_|\\z))"_s);
+    for (auto matches = part.globalMatch(name); matches.hasNext();) {
+        if (environment.contains(name.first(matches.next().capturedStart()) + u"_SERVICE_HOST"_s))
+            return true;
+    }
+    return false;
+}
+
+/// Returns `name` in capitals, without underscores and hyphens.
+QString lettersOf(const QString &name)
+{
+    return name.toUpper().remove(u'_').remove(u'-');
 }
 
 } // namespace
@@ -61,7 +90,7 @@ int SettingSource::oneOf(const QString &name, const QStringList &words, int fall
         return word.compare(*value, Qt::CaseInsensitive) == 0;
     });
     if (found == words.end()) {
-        addProblem(name, u"must be "_s + core::alternatives(words));
+        addMalformed(name, u"must be "_s + core::alternatives(words));
         return fallback;
     }
     return static_cast<int>(found - words.begin());
@@ -76,7 +105,7 @@ bool SettingSource::flag(const QString &name, bool fallback)
     if (word == "1"_L1 || word == "true"_L1 || word == "yes"_L1)
         return true;
     if (word != "0"_L1 && word != "false"_L1 && word != "no"_L1)
-        addProblem(name, u"must be true or false"_s);
+        addMalformed(name, u"must be true or false"_s);
     return false;
 }
 
@@ -88,7 +117,7 @@ int SettingSource::number(const QString &name, int fallback, int least, int most
     bool isNumber = false;
     const int number = value->toInt(&isNumber);
     if (!isNumber || number < least || number > most) {
-        addProblem(name, u"must be a whole number between %1 and %2"_s.arg(least).arg(most));
+        addMalformed(name, u"must be a whole number between %1 and %2"_s.arg(least).arg(most));
         return fallback;
     }
     return number;
@@ -104,8 +133,9 @@ std::chrono::milliseconds SettingSource::duration(const QString &name,
         return fallback;
     const auto duration = core::durationFromText(*value);
     if (!duration || *duration < least || *duration > most) {
-        addProblem(name, u"must be a duration between %1 and %2, such as 1h30m, 15s or 500ms"_s.arg(
-                             durationWords(least), durationWords(most)));
+        addMalformed(name,
+                     u"must be a duration between %1 and %2, such as 1h30m, 15s or 500ms"_s.arg(
+                         durationWords(least), durationWords(most)));
         return fallback;
     }
     return std::chrono::duration_cast<std::chrono::milliseconds>(*duration);
@@ -118,7 +148,7 @@ std::optional<ListenAddress> SettingSource::address(const QString &name)
         return std::nullopt;
     const auto address = listenAddressFromText(*value);
     if (!address)
-        addProblem(name, u"must be an address to listen on: :PORT, HOST:PORT or [V6]:PORT"_s);
+        addMalformed(name, u"must be an address to listen on: :PORT, HOST:PORT or [V6]:PORT"_s);
     return address;
 }
 
@@ -131,7 +161,7 @@ QUrl SettingSource::baseUrl(const QString &name)
     const bool isHttp = url.scheme() == "https"_L1 || url.scheme() == "http"_L1;
     if (!url.isValid() || !isHttp || url.host().isEmpty() || url.hasQuery() || url.hasFragment() ||
         !url.userInfo().isEmpty()) {
-        addProblem(name, u"must be a URL such as https://kms.example"_s);
+        addMalformed(name, u"must be a URL such as https://kms.example"_s);
         return {};
     }
     while (url.path().endsWith(u'/'))
@@ -227,6 +257,12 @@ void SettingSource::addProblem(const QString &name, const QString &what)
     m_hasProblemInFile = m_hasProblemInFile || m_inFiles.contains(name);
 }
 
+void SettingSource::addMalformed(const QString &name, const QString &what)
+{
+    addProblem(name, what);
+    m_malformed.append(m_problems.last());
+}
+
 QStringList SettingSource::quoteWarnings() const
 {
     QStringList warnings;
@@ -238,17 +274,39 @@ QStringList SettingSource::quoteWarnings() const
     return warnings;
 }
 
-QStringList SettingSource::unknownNameWarnings() const
+QStringList SettingSource::unknownNames(const QStringList &prefixes) const
 {
-    // Don't warn about sbctl's settings, which are often set in an administrator's shell.
-    static const QStringList ofSbctl{u"SB_SERVER"_s, u"SB_CA_FILE"_s, u"SB_TOKEN_FILE"_s,
-                                     u"SB_SIGNING_KEY"_s};
-    QStringList warnings;
+    const auto isLikeSetting = [&](const QString &name) {
+        const auto startsName = [&](const QString &prefix) { return name.startsWith(prefix); };
+        const auto isRespelled = [&](const QString &known) {
+            return known.startsWith("SB_"_L1) && lettersOf(known) == lettersOf(name);
+        };
+        return name.startsWith("SB_"_L1, Qt::CaseInsensitive) ||
+               std::ranges::any_of(prefixes, startsName) ||
+               std::any_of(m_known.begin(), m_known.end(), isRespelled);
+    };
+    QStringList messages;
     for (const QString &name : m_environment.keys()) {
-        if (name.startsWith("SB_"_L1) && !m_known.contains(name) && !ofSbctl.contains(name))
-            warnings.append(name + u" is not a recognized setting and will be ignored."_s);
+        // An empty variable counts as unset.
+        if (m_known.contains(name) || m_environment.value(name).isEmpty() || !isLikeSetting(name) ||
+            isSbctlSetting(name) || isServiceLink(name, m_environment))
+            continue;
+        const QString suggestion = suggestionFor(name);
+        messages.append(name + u" is not a recognized setting."_s +
+                        (suggestion.isEmpty()
+                             ? u" Remove it, or look up the right name in docs/configuration.md."_s
+                             : suggestion));
     }
-    return warnings;
+    return messages;
+}
+
+QString SettingSource::suggestionFor(const QString &name) const
+{
+    QStringList known = m_known.values();
+    // The first of several equally similar names wins, so the order must be stable.
+    known.sort();
+    const QString nearest = core::nearestWord(name, known);
+    return nearest.isEmpty() ? QString() : u" Did you mean %1?"_s.arg(nearest);
 }
 
 } // namespace sb::process

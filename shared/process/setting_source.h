@@ -55,15 +55,26 @@ public:
     core::SecretBytes secretInVariable(const QString &name);
 
     void addProblem(const QString &name, const QString &what);
+    /// Adds a problem that also counts for malformed().
+    void addMalformed(const QString &name, const QString &what);
 
     [[nodiscard]] const QStringList &problems() const { return m_problems; }
+
+    /// Returns the problems with values that are wrong in themselves, regardless of which other
+    /// settings and files exist.
+    [[nodiscard]] const QStringList &malformed() const { return m_malformed; }
 
     /// True if one of the problems is in a file. A retry may then succeed without any change to the
     /// settings, and the other problems may just be consequences of that one.
     [[nodiscard]] bool hasProblemInFile() const { return m_hasProblemInFile; }
 
-    /// Returns a warning for each variable that starts with `SB_` and that no call has read.
-    [[nodiscard]] QStringList unknownNameWarnings() const;
+    /// Returns a message for each variable that looks like a setting, but that no call has read.
+    /// Call it after reading all settings. Names that start with `SB_` always look like settings,
+    /// as do those that start with one of `prefixes`.
+    [[nodiscard]] QStringList unknownNames(const QStringList &prefixes = {}) const;
+
+    /// Returns ` Did you mean NAME?` if a call has read a similar name, or an empty string.
+    [[nodiscard]] QString suggestionFor(const QString &name) const;
 
     /// Returns a warning for each setting whose value is wrapped in quotes, but was accepted
     /// anyway.
@@ -84,6 +95,7 @@ private:
     QSet<QString> m_inFiles;
     std::map<QString, core::SecretBytes> m_earlierSecrets;
     QStringList m_problems;
+    QStringList m_malformed;
     bool m_hasProblemInFile = false;
 };
 

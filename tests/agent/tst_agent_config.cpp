@@ -111,7 +111,7 @@ private Q_SLOTS:
         QCOMPARE(config.vault.kvMount, u"kv"_s);
     }
 
-    void unknownSettingCausesWarning()
+    void unknownSettingIsRefused()
     {
         QProcessEnvironment environment = goodEnvironment();
         environment.insert(u"SB_VAULT_KV_PREFX"_s, u"shop"_s);
@@ -119,10 +119,8 @@ private Q_SLOTS:
         environment.insert(u"SB_ENROLLMENT_TOKEN"_s, u"used"_s);
         environment.insert(u"SB_SERVER"_s, u"https://broker.example"_s);
         const AgentReading reading = readAgentConfig(environment);
-        QCOMPARE(reading.problems, QStringList());
-        QCOMPARE(
-            reading.warnings,
-            QStringList{u"SB_VAULT_KV_PREFX is not a recognized setting and will be ignored."_s});
+        QCOMPARE(reading.problems, QStringList{u"SB_VAULT_KV_PREFX is not a recognized setting. "
+                                               u"Did you mean SB_VAULT_KV_PREFIX?"_s});
     }
 
     void explicitSettingsAreUsed()
@@ -225,6 +223,19 @@ private Q_SLOTS:
             u"line 6: “SB_VAULT_NAMESPACE” must be a string"_s);
         row("no name", "  - SB_FILE_ROOT: /srv\n",
             u"line 6: This store is missing a cluster_name"_s);
+        row("forgotten dash", "    cluster_name: us\n",
+            u"line 6: “cluster_name” appears twice. Start each store entry with a dash."_s);
+        const QByteArray other = "stores:\n  - {cluster_name: us, SB_FILE_ROOT: /}\n";
+        row("two lists", other, u"line 6: “stores” appears twice."_s);
+        row("two documents", "---\n" + other, u"line 6: A second document"_s);
+        row("tag", "    SB_VAULT_NAMESPACE: !Ref a\n", u"line 6: A word that starts"_s);
+        row("no-break space", "\u00a0\u00a0- cluster_name: us\n",
+            u"line 6: A key starts with a non-breaking space"_s);
+        row("stray setting", "SB_VAULT_KV_PREFIX: team\n",
+            u"line 6: “SB_VAULT_KV_PREFIX” is outside the “stores” list"_s);
+        row("unused mapping", "defaults:\n  SB_VAULT_KV_PREFIX: team\n",
+            u"line 6: “defaults” is outside the “stores” list"_s);
+        row("mistyped name", "    SB_VAULT_PREFIX: team\n", u"Did you mean SB_VAULT_KV_PREFIX?"_s);
         QTest::newRow("Markdown") << QByteArray("```yaml\n" + firstStore + "```\n")
                                   << u"Markdown"_s;
     }
@@ -236,41 +247,6 @@ private Q_SLOTS:
         const QString problems = readWithStores(text).problems.join(u'\n');
         QVERIFY2(problems.startsWith(u"SB_STORES_FILE"_s) && problems.contains(words),
                  qPrintable(problems));
-    }
-
-    void storesFileAcceptedByOlderAgentsLoadsWithWarning_data()
-    {
-        QTest::addColumn<QByteArray>("more");
-        QTest::addColumn<QString>("served");
-        QTest::addColumn<QString>("words");
-        const auto row = [](const char *what, const QByteArray &more, const QString &served,
-                            const QString &words) {
-            QTest::newRow(what) << more << served << words;
-        };
-        const QByteArray other = "stores:\n  - {cluster_name: us, SB_FILE_ROOT: /}\n";
-        row("forgotten dash", "    cluster_name: us\n", u"us"_s,
-            u"line 6: “cluster_name” appears twice. The one on line 3 is ignored. The store “eu” "
-            u"will not be served. Start each store entry with a dash."_s);
-        row("two lists", other, u"eu"_s,
-            u"line 6: “stores” appears twice. The one on line 6 is ignored. The store “us” will "
-            u"not be served."_s);
-        row("two documents", "---\n" + other, u"eu"_s, u"line 6: A second document"_s);
-        row("tag", "    SB_VAULT_NAMESPACE: !Ref a\n", u"eu"_s, u"line 6: A word that starts"_s);
-        row("no-break space", "\u00a0\u00a0- cluster_name: us\n", u"eu"_s,
-            u"line 6: A key starts with a non-breaking space"_s);
-    }
-
-    void storesFileAcceptedByOlderAgentsLoadsWithWarning()
-    {
-        QFETCH(QByteArray, more);
-        QFETCH(QString, served);
-        QFETCH(QString, words);
-        const AgentReading reading = readWithStores(firstStore + more);
-        QCOMPARE(reading.problems, QStringList());
-        QCOMPARE(reading.config.more.size(), 1U);
-        QCOMPARE(reading.config.more.front().clusterName, served);
-        QVERIFY2(reading.warnings.value(0).startsWith(u"SB_STORES_FILE, "_s + words),
-                 qPrintable(reading.warnings.join(u'\n')));
     }
 
     void duplicateKubeconfigKeyCausesOneWarning()
@@ -294,15 +270,15 @@ private Q_SLOTS:
 
     void storesShareSettingsViaYamlMergeKey()
     {
-        const AgentReading reading = readWithStores(
-            firstStore + "  - <<: *first\n    cluster_name: 007\nSB_VAULT_KV_MOUNT: kv\n---\n");
+        const AgentReading reading =
+            readWithStores("shared: &shared {SB_VAULT_KV_PREFIX: team}\n" + firstStore +
+                           "  - <<: [*first, *shared]\n    cluster_name: 007\n---\n");
         QVERIFY2(reading.problems.isEmpty(), qPrintable(reading.problems.join(u'\n')));
         QCOMPARE(reading.config.more.size(), 2U);
         QCOMPARE(reading.config.more.back().clusterName, u"007"_s);
         QCOMPARE(reading.config.more.back().vault.address, QUrl(u"https://vault.example"_s));
-        QCOMPARE(reading.warnings,
-                 QStringList{u"SB_STORES_FILE, line 8: “SB_VAULT_KV_MOUNT” is outside the “stores” "
-                             u"list, so it does not apply to any store."_s});
+        QCOMPARE(reading.config.more.back().vault.kvPrefix, u"team"_s);
+        QCOMPARE(reading.warnings, QStringList());
     }
 
     void configFilesAreAcceptedInCommonEncodings_data()

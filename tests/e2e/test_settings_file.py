@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""How sb-server's commands treat --env-file, when an unprivileged user runs them without packages."""
+"""How the programs treat settings files and DATABASE_URL, when an unprivileged user runs them without packages."""
 
 import os
 import pathlib
@@ -8,7 +8,7 @@ import shutil
 import tempfile
 import unittest
 
-from harness import BIN, SOURCE, Database, free_port, run, start, stop, wait_for_log
+from harness import BIN, SOURCE, Database, free_port, run, start, stop
 
 PASSWORD = "never-printed"
 COMMANDS = (["migrate"], ["user", "add", "--email", "ada@example.org"], ["backup", "--file", "dump"], ["restore", "--file", "dump", "--replace"],
@@ -30,7 +30,7 @@ class SettingsFile(unittest.TestCase):
         for folder in ("bin", "lib/secret-broker"):
             (cls.folder / folder).mkdir(parents=True)
         shutil.copy(f"{BIN}/sb-server", cls.folder / "bin")
-        for script in ("backup", "database-login"):
+        for script in ("backup", "restore", "database-login"):
             shutil.copy(f"{SOURCE}/scripts/{script}", cls.folder / "lib/secret-broker")
         # PostgreSQL's user is never root, and can reach its socket.
         socket_folder = os.stat(os.environ["SB_TEST_POSTGRES"])
@@ -58,7 +58,7 @@ class SettingsFile(unittest.TestCase):
         return str(path)
 
     def command(self, *words, file="server.env", env=None, code=0):
-        done = run([*self.program, *words, "--env-file", file], env, code=code, cwd=self.folder)
+        done = run([*self.program, *words, *(["--env-file", file] if file else [])], env, code=code, cwd=self.folder)
         self.assertNotIn(PASSWORD, done.stdout + done.stderr)
         return done.stdout + done.stderr
 
@@ -78,11 +78,10 @@ class SettingsFile(unittest.TestCase):
             with self.subTest(words[0]):
                 self.assertIn("Cannot read sever.env: No such file", self.command(*words, file="sever.env", code=1 if words == ["doctor"] else 2))
 
-    def test_an_unreadable_file_is_only_a_warning_if_database_url_is_set(self):
+    def test_an_unreadable_file_is_refused_even_if_database_url_is_set(self):
         os.chmod(self.write("closed.env", self.text), 0)
         for file in ("sever.env", "closed.env"):
-            output = self.command("migrate", file=file, env={"DATABASE_URL": self.database.url()})
-            self.assertRegex(output, f"warning: Cannot read {file}: .* Using the database “{self.database.name}”")
+            self.assertIn(f"Cannot read {file}", self.command("migrate", file=file, env={"DATABASE_URL": self.database.url()}, code=2))
 
     def test_another_role_for_same_database_causes_no_warning(self):
         keywords = f"user=sb_owner dbname={self.database.name} port=5432"
@@ -90,29 +89,38 @@ class SettingsFile(unittest.TestCase):
                     {"DATABASE_URL_FILE": self.write("owner-url", self.database.url())}):
             self.assertNotIn("warning", self.command("migrate", env=env))
 
-    def test_the_environment_overrides_file_with_warning(self):
-        drill, env = self.other_database()
-        drill.sql("CREATE TABLE spatial_ref_sys (); ALTER EXTENSION plpgsql ADD TABLE spatial_ref_sys")
+    def test_file_and_environment_must_name_the_same_database(self):
+        other, env = self.other_database()
         self.write("indirect.env", f"DATABASE_URL_FILE={self.write('url', self.database.url())}\n")
         for file in ("server.env", "indirect.env"):
-            self.assertRegex(self.command("migrate", file=file, env=env),
-                             f"Using the database “{drill.name}” .* To use the database “{self.database.name}” .* from {file}")
-            # Next to our own tables, others are no obstacle.
-            drill.sql("CREATE TABLE IF NOT EXISTS notes ()")
-        self.assertEqual(drill.sql("SELECT count(*) FROM users"), "0")
+            for words in COMMANDS:
+                with self.subTest(file=file, command=words[0]):
+                    self.assertRegex(self.command(*words, file=file, env=env, code=2),
+                                     f"names the database “{other.name}” .* {file} names the database “{self.database.name}” .* omit --env-file")
+        self.write("typo.env", f"DATABSE_URL={self.database.url()}\n")
+        self.assertIn("typo.env may name a different database", self.command("migrate", file="typo.env", env=env, code=2))
+        self.assertEqual(other.sql("SELECT count(*) FROM pg_tables WHERE schemaname = 'public'"), "0")
+
+    def test_tables_of_extensions_or_next_to_ours_are_no_obstacle(self):
+        drill, env = self.other_database()
+        drill.sql("CREATE TABLE spatial_ref_sys (); ALTER EXTENSION plpgsql ADD TABLE spatial_ref_sys")
+        self.assertIn("Applied", self.command("migrate", file=None, env=env))
+        drill.sql("CREATE TABLE notes ()")
+        self.assertIn("up to date", self.command("migrate", file=None, env=env))
 
     def test_another_applications_database_is_refused(self):
         shop, env = self.other_database()
         shop.sql("CREATE TABLE orders ()")
-        for words in COMMANDS:
+        self.command("backup", "--file", "dump")
+        self.addCleanup((self.folder / "dump").unlink)
+        for words in (*COMMANDS, ["serve"]):
             with self.subTest(words[0]):
-                output = self.command(*words, env=env | self.others, code=1)
-                self.assertIn(f"“{shop.name}” contains another application's tables", output)
+                output = self.command(*words, file=None, env=env | self.others, code=1)
+                self.assertIn(f"“{shop.name}” belongs to another application", output)
                 self.assertNotIn("sb-server migrate", output)
-        self.assertEqual(shop.sql("SELECT count(*) FROM pg_tables WHERE schemaname = 'public'"), "1")
-        # If the file agrees, the database is shared on purpose.
-        self.write("shared.env", f"DATABASE_URL={shop.url(self.role)}\n")
-        self.assertIn("Applied", self.command("migrate", file="shared.env", env=env))
+        refused = run([f"{SOURCE}/scripts/restore", "--replace", f"{self.folder}/dump"], env, code=1)
+        self.assertIn("belongs to another application", refused.stderr)
+        self.assertEqual(shop.sql("SELECT string_agg(tablename, ',') FROM pg_tables WHERE schemaname = 'public'"), "orders")
 
     def test_a_pipe_can_be_used_as_env_file(self):
         os.mkfifo(self.folder / "pipe", 0o600)
@@ -121,54 +129,62 @@ class SettingsFile(unittest.TestCase):
         self.addCleanup(stop, writer)
         self.assertIn("ok    database", self.command("doctor", file="pipe"))
 
-    def test_a_line_that_is_ignored_causes_warning_with_line_number(self):
+    def test_a_line_that_would_be_ignored_is_refused_with_its_number(self):
         for more, numbers in (("SB_SECOND_FACTOR: required\n", [6]), ("\r\n  SB_SECOND_FACTOR required\r\n", [7]), ("sb_second_factor=required", [6]),
                               (f'NOTE="{PASSWORD}\nSB_SECOND_FACTOR=required\nLOG_LEVEL=warn\n', [7, 8]),
-                              ("NOTE=C:\\\nSB_SECOND_FACTOR=required\n", [7]),
-                              ("# SB_SECOND_FACTOR: required\nNOTE='two\nlines'\n LOG_LEVEL = warn\r\nLOG_LEVEL=info\n", [])):
-            with self.subTest(more):
-                self.write("typo.env", self.text + more)
-                for words in (["doctor"], ["check-config"]):
-                    output = self.command(*words, file="typo.env")
+                              ("NOTE=C:\\\nSB_SECOND_FACTOR=required\n", [7]), ("# C:\\\nSB_SECOND_FACTOR=required\n", [7]),
+                              (f"export SB_WEBHOOK_SECRET={PASSWORD}\n", [6]), (f"{PASSWORD}\n", [6]),
+                              ("# SB_SECOND_FACTOR: required\\\n\nNOTE='two\nlines'\n LOG_LEVEL = warn\r\nLOG_LEVEL=info\n", [])):
+            self.write("typo.env", self.text + more)
+            for word, code in (("doctor", 1), ("check-config", 2), ("migrate", 2), *([("serve", 2)] if numbers else [])):
+                with self.subTest(more, command=word):
+                    output = self.command(word, file="typo.env", code=code if numbers else 0)
                     self.assertEqual([number for number in range(20) if f"Line {number} of typo.env" in output], numbers, output)
 
-    def test_the_server_starts_with_warning_about_ignored_line(self):
-        self.write("typo.env", self.text + "SB_SECOND_FACTOR: required\n")
-        log = self.folder / "serve.log"
-        self.addCleanup(stop, start([*self.program, "serve", "--env-file", "typo.env"], log=str(log), cwd=self.folder))
-        wait_for_log(str(log), "listens on")
-        self.assertIn("warning: Line 6 of typo.env starts with a setting's name but doesn't set it", log.read_text(encoding="utf-8"))
+    def test_the_systemd_units_refuse_lines_that_would_be_ignored(self):
+        for name in ("server", "agent"):
+            unit = pathlib.Path(SOURCE, f"packaging/systemd/sb-{name}.service").read_text(encoding="utf-8")
+            (command,) = re.findall(rf"(?m)^ExecStartPre=\+/usr/bin/(.*) /etc/secret-broker/{name}.env$", unit)
+            program, *words = command.split()
+            # systemd passes the settings to this command too.
+            env = {"DATABASE_URL": self.database.url()}
+            self.assertEqual(run([f"{BIN}/{program}", *words, self.write("good.env", self.text)], env).stderr, "")
+            refused = run([f"{BIN}/{program}", *words, self.write("typo.env", self.text + "SB_CLUSTER_NAME: eu\n")], env, code=2)
+            self.assertIn("Line 6 of", refused.stderr)
 
-    def test_the_systemd_prestart_check_warns_about_ignored_lines(self):
-        unit = pathlib.Path(SOURCE, "packaging/systemd/sb-server.service").read_text(encoding="utf-8")
-        (words,) = re.findall(r"(?m)^ExecStartPre=-\+/usr/bin/sb-server (.*) --env-file /etc/secret-broker/server.env$", unit)
-        # systemd passes the settings to this command too.
-        env = {"DATABASE_URL": self.database.url()}
-        self.assertEqual(self.command(*words.split(), env=env), "")
-        for more in ("SB_SECOND_FACTOR: required\n", f"export SB_WEBHOOK_SECRET={PASSWORD}\n"):
-            self.write("typo.env", self.text + more)
-            self.assertIn("warning: Line 6 of typo.env", self.command(*words.split(), file="typo.env", env=env, code=1))
+    def test_a_mistyped_setting_stops_server_and_migration(self):
+        new, env = self.other_database()
+        for name, value, message in (("SB_SECONDFACTOR", "required", "Did you mean SB_SECOND_FACTOR?"),
+                                     ("SB_SECOND_FACTOR", "requird", "must be optional or required")):
+            # A file that is missing would make the exit code 1, and systemd would retry.
+            missing = {"SB_JWT_SECRET_FILE": "missing"} if name == "SB_SECONDFACTOR" else {}
+            self.write("typo.env", f"DATABASE_URL={new.url()}\n{name}={value}\n")
+            for word in ("serve", "migrate"):
+                for file, given in (("typo.env", None), ("typo.env", env), (None, env | missing | {name: value})):
+                    with self.subTest(name, command=word, file=file):
+                        self.assertIn(message, self.command(word, file=file, env=given, code=2))
+        self.assertEqual(new.sql("SELECT count(*) FROM pg_tables WHERE schemaname = 'public'"), "0")
 
-    def test_a_malformed_database_url_line_causes_warning(self):
-        env = {"DATABASE_URL": self.database.url()}
-        for start_of_line in ("export DATABASE_URL=", "DATABASE_URL: ", "DATABSE_URL="):
-            self.write("typo.env", f"{start_of_line}postgresql://sb:{PASSWORD}@localhost/other\n")
-            self.assertIn("Could not check whether typo.env names the same database", self.command("migrate", file="typo.env", env=env))
+    def test_migrate_requires_only_the_database(self):
+        incomplete = {"SB_KMS_BACKEND": "vault-transit", "SB_JWT_SECRET_FILE": "missing", "SB_OIDC_ISSUER": "https://id.example.org"}
+        self.assertIn("up to date", self.command("migrate", file=None, env={"DATABASE_URL": self.database.url(), **incomplete}))
 
-    def test_commands_report_malformed_line_number(self):
-        self.write("typo.env", self.text + "export LOG_LEVEL=warn\n")
-        for word, code in (("check-config", 0), ("serve", 2), ("migrate", 0)):
-            self.assertIn("Line 6 of typo.env has an invalid variable name", self.command(word, file="typo.env", code=code))
+    def test_the_agent_checks_its_settings_for_a_package_upgrade(self):
+        check = [f"{BIN}/sb-agent", "--check-env-file", "-"]
+        # A drop-in may provide the rest.
+        self.assertEqual(run(check, typed="SB_VAULT_KV_PREFIX=team\nSB_AGENT_SECRET_FILE=/missing\n").stderr, "")
+        stores = self.write("stores.yaml", "stores:\n  - cluster_name: eu\n    cluster_name: us\n")
+        for line, message in (("SB_VAULT_PREFIX=team", "Did you mean SB_VAULT_KV_PREFIX?"), ("SB_VAULT_KV_PREFIX: team", "Line 1 of"),
+                              (f"SB_STORES_FILE={stores}", "Start each store entry with a dash")):
+            self.assertIn(message, run(check, typed=line, code=2).stderr)
 
     def test_check_config_reports_when_it_ignores_the_file(self):
-        self.write("typo.env", self.text + "SB_SECOND_FACTOR: required\n")
-        output = self.command("check-config", file="typo.env", env={"DATABASE_URL": self.database.url()}, code=2)
-        self.assertIn("Checking the environment instead of typo.env", output)
-        self.assertIn("Line 6 of typo.env", output)
+        output = self.command("check-config", env={"DATABASE_URL": self.database.url()}, code=2)
+        self.assertIn("Checking the environment instead of server.env", output)
 
     def test_doctor_does_not_quote_an_invalid_line(self):
         self.write("typo.env", self.text + f"SB_WEBHOOK_SECRET: {PASSWORD}==\n")
-        self.assertIn("systemd ignores line 6", self.command("doctor", file="typo.env", code=1))
+        self.assertIn("Line 6 of typo.env has an invalid variable name", self.command("doctor", file="typo.env", code=1))
 
 
 if __name__ == "__main__":

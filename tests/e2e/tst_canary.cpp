@@ -59,9 +59,15 @@ pid_t startWithCores(const QString &name, const QByteArrayList &arguments,
     QTemporaryFile output;
     if (!output.open())
         return -1;
+    const QStringList inherited = QProcessEnvironment::systemEnvironment().keys();
     const pid_t child = ::fork();
     if (child != 0)
         return test::waitUntil([&] { return output.size() > 0; }) ? child : -1;
+    // The agent would refuse variables such as SB_BINARY_DIR.
+    for (const QString &variable : inherited) {
+        if (variable.startsWith("SB_"_L1))
+            ::unsetenv(qPrintable(variable));
+    }
     ::dup2(output.handle(), STDOUT_FILENO);
     ::dup2(output.handle(), STDERR_FILENO);
     const rlimit unlimited{RLIM_INFINITY, RLIM_INFINITY};

@@ -78,7 +78,7 @@ private Q_SLOTS:
     {
         NotifyInbox inbox;
         QProcess server;
-        QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+        QProcessEnvironment environment = test::environmentWithoutSettings();
         environment.insert(u"NOTIFY_SOCKET"_s, inbox.address());
         environment.insert(u"SB_JWT_SECRET"_s, u"short"_s);
         server.setProcessEnvironment(environment);
@@ -93,7 +93,7 @@ private Q_SLOTS:
         NotifyInbox inbox;
         QTemporaryDir files;
         QProcess agent;
-        QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+        QProcessEnvironment environment = test::environmentWithoutSettings();
         for (const auto &[name, value] : std::map<QString, QString>{
                  {u"NOTIFY_SOCKET"_s, inbox.address()},
                  {u"WATCHDOG_USEC"_s, u"200000"_s},

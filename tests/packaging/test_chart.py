@@ -290,13 +290,21 @@ class Chart(unittest.TestCase):
         self.assertEqual(mounted[os.path.dirname(lock)]["configMap"], {"name": "people"})
         self.assertEqual(mounted[os.path.dirname(journal)]["persistentVolumeClaim"], {"claimName": "disk"})
 
-    def test_notes_warn_if_key_of_locked_agent_is_exposed(self):
-        alone = changed(AGENT, "agent/lock", {"configMapName": "people", "journalClaimName": "disk"})
-        self.assertNotIn("agent's key", self.notes(changed(alone, "agent/kubernetes/namespaces", ["shop"])))
-        for values, way_out in (({**SERVER, "agent": alone["agent"]}, "Install the agent as a separate release"),
-                                (changed(alone, "agent/kubernetes/namespaces", ["shop", "broker"]), "Remove this namespace from the list")):
-            self.assertIn(way_out, self.notes(values))
-            self.assertNotIn(way_out, self.notes(changed(values, "agent/lock", {})))
+    def test_an_agent_cannot_get_within_reach_of_keys(self):
+        locked = changed(AGENT, "agent/lock", {"configMapName": "people", "journalClaimName": "disk"})
+        self.rendered(changed(locked, "agent/kubernetes/namespaces", ["shop"]))
+        self.rendered(changed(AGENT, "agent/kubernetes/namespaces", ["broker"]))
+        self.refused({**SERVER, "agent": locked["agent"]}, "Install it as a separate release")
+        self.refused(changed(locked, "agent/kubernetes/namespaces", ["shop", "broker"]), "could read the agent's key")
+        self.refused(changed(EVERYTHING, "agent/kubernetes/namespaces", ["shop", "broker"]), "could read the server's secrets")
+        for name in ("broker", "pg-app"):
+            self.refused(changed(EVERYTHING, "agent/secretName", name), "Give it a separate Secret")
+
+    def test_the_migration_gets_the_server_settings_to_check(self):
+        values = changed(SERVER, "server/settings", {"SB_KMS_BACKEND": "aws-kms", "SB_SECONDFACTOR": "required", "PGSSLMODE": "disable"})
+        self.assertEqual(set(environment_of(self.objects(values)["Job/trial-migration"])), {"DATABASE_URL_FILE", "SB_KMS_BACKEND", "SB_SECONDFACTOR"})
+        older = changed(values, "image", "registry.example.org/secret-broker:0.10.0")
+        self.assertEqual(set(environment_of(self.objects(older)["Job/trial-migration"])), {"DATABASE_URL_FILE"})
 
     def test_variables_annotations_and_topology_spread_are_applied(self):
         more = {"annotations": {"example.org/owner": "platform"}, "envFrom": [{"secretRef": {"name": "more"}}],
@@ -520,7 +528,8 @@ class Chart(unittest.TestCase):
         self.assertNotIn("SB_TLS_CERT_FILE", environment)
         self.assertEqual(objects["NetworkPolicy/trial-server"]["spec"]["ingress"][0]["from"], EVERYTHING["server"]["allowFrom"])
         migration = objects["Job/trial-migration"]["spec"]["template"]["spec"]
-        self.assertEqual(migration["containers"][0]["env"], [{"name": "DATABASE_URL_FILE", "value": "/etc/secret-broker/uri"}])
+        self.assertEqual([entry for entry in migration["containers"][0]["env"] if entry["name"] not in EVERYTHING["server"]["settings"]],
+                         [{"name": "DATABASE_URL_FILE", "value": "/etc/secret-broker/uri"}])
         self.assertEqual(migration["containers"][0]["command"], ["sb-server", "migrate", "--app-role", "broker"])
         self.assertEqual(objects["Role/trial-agent"]["rules"][0]["verbs"], ["get", "patch", "create"])
         for name in ("Deployment/trial-server", "Deployment/trial-agent", "Job/trial-migration"):
@@ -565,8 +574,6 @@ class Chart(unittest.TestCase):
                 (SERVER, "server/settings/SB_KMS_BACKEND", "", "must specify a key service"),
                 (SERVER, "server/settings/SB_KMS_BACKEND", "local", "SB_WRAP_MASTER_KEY_FILE must point to"),
                 (KEY_FILE, "server/settings/SB_WRAP_MASTER_KEY_PREVIOUS", "x", "SB_WRAP_MASTER_KEY_PREVIOUS is a secret"),
-                (KEY_FILE, "agent/secretName", "broker", "could read the server's key file"),
-                (KEY_FILE, "agent/kubernetes/namespaces", ["shop", "broker"], "could read the server's key file"),
                 (SERVER, "server/settings/SB_ENV", "dev", "server.settings.SB_ENV is set by the chart. Remove it."),
                 (SERVER, "server/tlsSecretName", "", "Set server.tlsSecretName. If a proxy terminates TLS"),
                 (EVERYTHING, "server/allowFrom", [], "use server.allowFrom to allow only that proxy"),

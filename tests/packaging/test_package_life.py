@@ -148,9 +148,10 @@ class PackageLife(unittest.TestCase):
         for command in ("doctor", "check-config"):
             self.assertRegex(self.machine.run(f"sb-server {command}"), r"ok +listener *: API_ADDR 127.0.0.1:8080 is in use by the server")
         self.assertRegex(self.machine.run("sb-server doctor"), r"ok +service *: running since")
-        self.machine.run("echo 'SB_SECOND_FACTOR: required' >>/etc/secret-broker/server.env; systemctl restart sb-server; "
-                         "sed -i '$d' /etc/secret-broker/server.env")
-        self.assertIn("starts with a setting's name but doesn't set it", self.machine.run("journalctl --identifier sb-server"))
+        for name in ("server", "agent"):
+            self.machine.fails(f"echo 'LOG_LEVEL: warn' >>/etc/secret-broker/{name}.env; systemctl restart sb-{name}")
+            self.assertIn("is not a setting or a comment", self.machine.run(f"journalctl --identifier sb-{name}"))
+            self.machine.run(f"sed -i '$d' /etc/secret-broker/{name}.env; systemctl restart sb-{name}")
         self.machine.run("runuser -u postgres -- env DATABASE_URL=dbname=secret_broker sb-server user add "
                          f"--email dora@example.org --role developer --password-stdin <<<'{PASSWORD}'")
         for role in PEOPLE:
@@ -238,7 +239,7 @@ class PackageLife(unittest.TestCase):
         self.machine.run("systemctl stop sb-agent; systemd-run --unit transit python3 /root/transit_server.py s.token secret-broker")
         trial, reset_agent = commands_of("install", "Ending the trial")
         (token,) = commands_of("tutorial", "2. The key service")
-        init, login = commands_of("tutorial", "3. The server")
+        init, login, _ = commands_of("tutorial", "3. The server")
         init = init.replace("https://vault.example.org:8200", "http://127.0.0.1:8200")
         # The key service accepts only the token that `vault` creates, not that of its administrator.
         output = self.machine.run(
@@ -250,6 +251,9 @@ class PackageLife(unittest.TestCase):
         for check in ("settings", "configuration", "certificate", "database", "clock", "schema", "sweepers", "agents", "kms", "disk"):
             self.assertRegex(output, rf"(ok|warn) +{check}")
         self.assertNotIn("SB_ENV", self.machine.run("cat /etc/secret-broker/server.env"))
+        # test_tutorial.py sets up a second factor.
+        self.machine.run("grep SB_SECOND_FACTOR=.required /etc/secret-broker/server.env; "
+                         "echo SB_SECOND_FACTOR=optional >>/etc/secret-broker/server.env; systemctl restart sb-server")
         self.machine.run("echo 127.0.0.1 broker.example.org >>/etc/hosts; cp /etc/ssl/broker.crt /root/company-ca.crt")
         self.server = "SB_CA_FILE=/root/company-ca.crt"
         people = "".join(f"sbctl user add {PEOPLE[role]}@example.org; sbctl grant add {PEOPLE[role]}@example.org {role}\n"
@@ -270,7 +274,18 @@ class PackageLife(unittest.TestCase):
         self.write_and_read("first", "no end of keys in Vault")
         self.assertIn("vault-transit", self.run_as("admin", "sbctl kms status"))
 
+    def upgrade_with_typo(self):
+        """Runs the packages' upgrade scripts, which must leave the services alone."""
+        for name in ("server", "agent"):
+            pid = self.unit(name, "MainPID")
+            output = self.machine.run(f"echo SB_TYPO=1 >>/etc/secret-broker/{name}.env; "
+                                      f"/var/lib/dpkg/info/secret-broker-{name}.postinst configure 0.1.0 2>&1; "
+                                      f"sed -i '$d' /etc/secret-broker/{name}.env")
+            self.assertRegex(output, "(?s)SB_TYPO is not a recognized setting.*the old one is still running")
+            self.assertEqual(self.unit(name, "MainPID"), pid)
+
     def upgrade(self):
+        self.upgrade_with_typo()
         request = self.ask("read", "first --key PASSWORD")
         pids = {name: self.unit(name, "MainPID") for name in ("server", "agent")}
         settings = self.machine.run("sha256sum /etc/secret-broker/*.env")

@@ -4,10 +4,12 @@
 #include "shared/core/wording.h"
 
 #include <algorithm>
+#include <array>
 #include <libpq-fe.h>
 #include <memory>
 
 #include <QDir>
+#include <QHash>
 #include <QHostAddress>
 #include <QStringList>
 
@@ -74,6 +76,37 @@ bool isLocalDatabaseHost(const QString &host)
            host.toLower() == "localhost"_L1 || QHostAddress(host).isLoopback();
 }
 
+/// Returns the settings that libpq would connect with, including those from a service file and the
+/// environment.
+QHash<QString, QString> effectiveSettings(const QString &url)
+{
+    // libpq only combines them when it starts a connection. The invalid value stops it before it
+    // contacts a server, and the password keeps it from reading the password file.
+    const QByteArray text = url.toUtf8();
+    const std::array<const char *, 4> keywords{"dbname", "target_session_attrs", "password",
+                                               nullptr};
+    const std::array<const char *, 4> values{text.constData(), "invalid", "unused", nullptr};
+    const std::unique_ptr<PGconn, decltype(&PQfinish)> unconnected(
+        PQconnectStartParams(keywords.data(), values.data(), 1), &PQfinish);
+    const Conninfo options(PQconninfo(unconnected.get()), &PQconninfoFree);
+    QHash<QString, QString> settings;
+    for (const PQconninfoOption *option = options.get(); option && option->keyword; ++option)
+        settings.insert(QString::fromLatin1(option->keyword), QString::fromUtf8(option->val));
+    return settings;
+}
+
+bool hasRemoteHost(const QHash<QString, QString> &settings)
+{
+    const QStringList hosts = settings.value(u"host"_s).split(u',');
+    const QStringList addresses = settings.value(u"hostaddr"_s).split(u',');
+    for (qsizetype at = 0; at < std::max(hosts.size(), addresses.size()); ++at) {
+        const QString address = addresses.value(at);
+        if (!isLocalDatabaseHost(address.isEmpty() ? hosts.value(at) : address))
+            return true;
+    }
+    return false;
+}
+
 } // namespace
 
 QString validateConninfo(const QString &url)
@@ -122,6 +155,9 @@ QString connectErrorOf(const QString &url, const QString &libpqMessage)
             lines.append(line.simplified());
     }
     const QString fault = u"cannot connect: "_s + lines.join(u". "_s);
+    if (libpqMessage.contains("server does not support SSL"_L1))
+        return fault + u". Enable TLS in PostgreSQL, or add sslmode=disable to the connection "
+                       u"string to connect without encryption."_s;
     const bool isPassword = libpqMessage.contains("password authentication failed"_L1);
     return isPassword && isUrl(url) ? fault + u". "_s + encodingAdvice : fault;
 }
@@ -221,19 +257,17 @@ DatabaseAddress databaseAddressOf(const QString &url, const QProcessEnvironment 
 
 bool hasUnverifiedRemoteHost(const QString &url)
 {
-    const QString mode = conninfoValue(url, u"sslmode"_s);
-    // Since libpq 16, sslrootcert=system implies verify-full.
-    if (mode == "verify-full"_L1 ||
-        (PQlibVersion() >= 160000 && conninfoValue(url, u"sslrootcert"_s) == "system"_L1))
-        return false;
-    const QStringList hosts = conninfoValue(url, u"host"_s).split(u',');
-    const QStringList addresses = conninfoValue(url, u"hostaddr"_s).split(u',');
-    for (qsizetype at = 0; at < std::max(hosts.size(), addresses.size()); ++at) {
-        const QString address = addresses.value(at);
-        if (!isLocalDatabaseHost(address.isEmpty() ? hosts.value(at) : address))
-            return true;
-    }
-    return false;
+    const auto settings = effectiveSettings(url);
+    return hasRemoteHost(settings) && settings.value(u"sslmode"_s) != "verify-full"_L1;
+}
+
+void requireTlsIfRemote(const QString &url)
+{
+    // Any mode other than libpq's default was chosen, if only by sslrootcert=system.
+    const auto settings = effectiveSettings(url);
+    if (hasRemoteHost(settings) && settings.value(u"sslmode"_s) == "prefer"_L1 &&
+        !qEnvironmentVariableIsSet("PGSSLMODE"))
+        qputenv("PGSSLMODE", "require");
 }
 
 QString conninfoWith(const QString &url,

@@ -61,8 +61,13 @@ struct DatabaseAddress
                                                 const QProcessEnvironment &environment);
 
 /// Returns whether `url` may connect to another machine without verifying its certificate and host
-/// name. Settings in a libpq service file are not considered.
+/// name.
 [[nodiscard]] bool hasUnverifiedRemoteHost(const QString &url);
+
+/// Makes `require` the default sslmode of this process and its children if `url` may connect to
+/// another machine. A mode in the URL, a service file or PGSSLMODE still takes precedence. Call it
+/// before starting any threads, because it changes the environment.
+void requireTlsIfRemote(const QString &url);
 
 /// Returns `url` in keyword form with some settings replaced. Throws StorageError for an invalid
 /// URL.

@@ -178,6 +178,9 @@ SchemaState Migrator::stateIn(Transaction &tx) const
             ++state.applied;
         }
     }
+    if (const QString fault = state.applied == 0 ? foreignTablesFault(tx) : QString();
+        !fault.isEmpty())
+        return foreign(fault);
     if (const QString encoding = encodingOf(tx); state.applied == 0 && encoding != u"UTF8"_s)
         return foreign(u"The database uses the %1 encoding. Create it with: ENCODING 'UTF8' "
                        u"TEMPLATE template0"_s.arg(encoding));

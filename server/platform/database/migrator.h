@@ -34,10 +34,10 @@ enum class SchemaFit {
     /// Migrations are pending, or the database was moved to another PostgreSQL instance and the
     /// positions in its audit trail must be adjusted.
     Behind,
-    /// This program can't use or migrate the schema, for one of these reasons: an applied migration
-    /// differs from this program's copy; schema_migrations lists one that this program doesn't
-    /// know; the applied migrations have a gap; or migrations are pending, but PostgreSQL is too
-    /// old for them.
+    /// This program can't use or migrate the schema, for one of these reasons: the database belongs
+    /// to another application; an applied migration differs from this program's copy;
+    /// schema_migrations lists one that this program doesn't know; the applied migrations have a
+    /// gap; or migrations are pending, but PostgreSQL is too old for them.
     Foreign,
 };
 

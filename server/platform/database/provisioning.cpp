@@ -144,19 +144,29 @@ ConnectedRole connectedRole(const Database &database)
             .schema = row.text("schema"_L1)};
 }
 
-DatabaseSummary summaryOf(const Database &database)
+QString foreignTablesFault(Transaction &tx)
 {
     // Rails and others also have a schema_migrations table, but without a sha256 column.
+    // scripts/restore makes the same check.
     static const QString sql = uR"(
-        SELECT current_database() AS name,
-               EXISTS (SELECT FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
-                       WHERE c.relkind IN ('r', 'p') AND n.nspname !~ '^pg_' AND n.nspname <> 'information_schema'
-                         AND NOT EXISTS (SELECT FROM pg_depend d WHERE d.classid = 'pg_class'::regclass AND d.objid = c.oid AND d.deptype = 'e'))
-               AND NOT EXISTS (SELECT FROM pg_attribute WHERE attrelid = to_regclass('schema_migrations') AND attname = 'sha256') AS is_foreign)"_s;
+        SELECT current_database() AS name
+        WHERE EXISTS (SELECT FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
+                      WHERE c.relkind IN ('r', 'p') AND n.nspname !~ '^pg_' AND n.nspname <> 'information_schema'
+                        AND NOT EXISTS (SELECT FROM pg_depend d WHERE d.classid = 'pg_class'::regclass AND d.objid = c.oid AND d.deptype = 'e'))
+          AND NOT EXISTS (SELECT FROM pg_class c JOIN pg_attribute a ON a.attrelid = c.oid
+                          WHERE c.relname = 'schema_migrations' AND a.attname = 'sha256'))"_s;
 
+    const auto row = tx.queryRow(sql);
+    return row ? u"The database “%1” belongs to another application: it has tables, but none of "
+                 u"Secret Broker's. Use Secret Broker's own database, or an empty one."_s.arg(
+                     row->text("name"_L1))
+               : QString();
+}
+
+QString foreignTablesFault(const Database &database)
+{
     Transaction tx(database.connection(), Access::OneSelect);
-    const Row row = tx.queryRow(sql).value();
-    return {.name = row.text("name"_L1), .hasOnlyForeignTables = row.flag("is_foreign"_L1)};
+    return foreignTablesFault(tx);
 }
 
 QString loginErrorOf(const QString &url)

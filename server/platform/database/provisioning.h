@@ -58,16 +58,11 @@ struct ConnectedRole
 /// Throws StorageError.
 [[nodiscard]] ConnectedRole connectedRole(const Database &database);
 
-struct DatabaseSummary
-{
-    QString name = {};
-    /// True if the database has tables, but none of Secret Broker's. Tables that belong to
-    /// extensions don't count.
-    bool hasOnlyForeignTables = false;
-};
-
-/// Throws StorageError.
-[[nodiscard]] DatabaseSummary summaryOf(const Database &database);
+/// Returns why the database must not be used if it has tables, but none of Secret Broker's.
+/// Otherwise returns an empty string. Tables that belong to extensions don't count. Throws
+/// StorageError.
+[[nodiscard]] QString foreignTablesFault(Transaction &tx);
+[[nodiscard]] QString foreignTablesFault(const Database &database);
 
 /// Returns the reason why a login with `url` fails, or an empty string.
 [[nodiscard]] QString loginErrorOf(const QString &url);

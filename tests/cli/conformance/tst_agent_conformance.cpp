@@ -32,7 +32,7 @@ class Examination
 public:
     explicit Examination(const QString &command, const QStringList &more = {})
     {
-        QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+        QProcessEnvironment environment = test::environmentWithoutSettings();
         environment.insert(u"SB_CLAIM_INTERVAL"_s, u"200ms"_s);
         m_process.setProcessEnvironment(environment);
         m_process.start(

@@ -2,9 +2,9 @@
 #include "cli/app/completion.h"
 #include "cli/core/arguments.h"
 #include "cli/core/help_text.h"
-#include "cli/terminal/suggestion.h"
 #include "cli/terminal/time_input.h"
 #include "shared/api/workflow.h"
+#include "shared/core/nearest_word.h"
 #include "shared/core/timestamp_text.h"
 
 #include <map>
@@ -245,11 +245,11 @@ void TestCommandLine::clusterAndJustificationAreAliasesForStoreAndReason()
 void TestCommandLine::suggestsClosestNameForTypo()
 {
     const QStringList names{u"shop"_s, u"shop-approver"_s, u"Production"_s};
-    QCOMPARE(cli::nearestWord(u"sohp"_s, names), u"shop"_s);
-    QCOMPARE(cli::nearestWord(u"producton"_s, names), u"Production"_s);
-    QCOMPARE(cli::nearestWord(u"prod"_s, names), u"Production"_s);
-    QCOMPARE(cli::nearestWord(u"zebra"_s, names), QString());
-    QCOMPARE(cli::nearestWord(QString(), names), QString());
+    QCOMPARE(core::nearestWord(u"sohp"_s, names), u"shop"_s);
+    QCOMPARE(core::nearestWord(u"producton"_s, names), u"Production"_s);
+    QCOMPARE(core::nearestWord(u"prod"_s, names), u"Production"_s);
+    QCOMPARE(core::nearestWord(u"zebra"_s, names), QString());
+    QCOMPARE(core::nearestWord(QString(), names), QString());
 }
 
 void TestCommandLine::helpIsGroupedByCommand()

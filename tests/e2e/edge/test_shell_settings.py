@@ -1,10 +1,8 @@
 """Tests and benchmarks ignore the database of the developer's shell, and `sb-server dev` uses it only openly. test_demo covers the demo."""
 
 import os
-import pty
 import re
 import shutil
-import signal
 import subprocess
 import unittest
 
@@ -60,47 +58,24 @@ class Dev(DatabaseTest):
         return dev
 
     def run_until_ready(self, dev):
-        """Returns standard error, unless that is a terminal."""
+        """Returns standard error."""
         first = dev.stdout.readline()
         dev.terminate()
         stderr = dev.communicate(timeout=DEADLINE_SECONDS)[1]
         self.assertIn("listens on", first, stderr)
         return stderr
 
-    def wait_for_question(self):
-        terminal, other_end = pty.openpty()
-        self.addCleanup(os.close, terminal)
-        dev = self.start_dev(other_end, DATABASE_URL=self.database.url())
-        os.close(other_end)
-        shown = b""
-        while b"[y/N]" not in shown:
-            shown += os.read(terminal, 4096)
-        self.assertIn(f"“{self.database.name}”", shown.decode())
-        return dev, terminal
+    def test_dev_says_which_database_it_uses(self):
+        stderr = self.run_until_ready(self.start_dev(subprocess.PIPE, DATABASE_URL=self.database.url("sb_owner:hunter2")))
+        self.assertRegex(stderr, f"Using the database “{self.database.name}” at {self.database.host}.* because DATABASE_URL is set.")
+        self.assertNotIn("hunter2", stderr)
 
-    def test_dev_without_terminal_warns_once_about_foreign_database(self):
+    def test_dev_refuses_another_applications_database(self):
         self.sql("CREATE TABLE orders ()")
-        for is_foreign in (True, False):
-            stderr = self.run_until_ready(self.start_dev(subprocess.PIPE, DATABASE_URL=self.database.url("sb_owner:hunter2")))
-            self.assertIn(f"Using database “{self.database.name}” at {self.database.host} because DATABASE_URL is set.", stderr)
-            self.assertEqual("another application's tables" in stderr, is_foreign)
-            self.assertNotIn("hunter2", stderr)
-
-    def test_dev_at_terminal_asks_before_using_foreign_database(self):
-        # Rails has a table with the name of one of ours.
-        self.sql("CREATE TABLE schema_migrations (version text)")
-        dev, terminal = self.wait_for_question()
-        os.write(terminal, b"\n")
-        self.assertEqual(dev.wait(DEADLINE_SECONDS), 1)
-        dev, _ = self.wait_for_question()
-        dev.send_signal(signal.SIGTERM)
-        self.assertEqual(dev.wait(DEADLINE_SECONDS), -signal.SIGTERM)
+        dev = self.start_dev(subprocess.PIPE, DATABASE_URL=self.database.url())
+        self.assertIn("belongs to another application", dev.communicate(timeout=DEADLINE_SECONDS)[1])
+        self.assertEqual(dev.returncode, 1)
         self.assertEqual(self.sql("SELECT count(*) FROM pg_tables WHERE schemaname = 'public'"), "1")
-
-        self.sql("ALTER TABLE schema_migrations RENAME TO orders")
-        dev, terminal = self.wait_for_question()
-        os.write(terminal, b" Y\n")
-        self.run_until_ready(dev)
 
     def test_dev_with_own_database_ignores_libpq_variables_and_can_invite(self):
         self.port = free_port()
@@ -110,7 +85,7 @@ class Dev(DatabaseTest):
         invitation = self.ask(201, None, "POST /invitations", {"email": "new@example.org"}, {"Authorization": f"Bearer {token}"})
         self.assertIn(f"http://127.0.0.1:{self.port}/invitation", invitation["url"])
         dev.terminate()
-        self.assertNotIn("Using database", dev.communicate(timeout=DEADLINE_SECONDS)[1])
+        self.assertNotIn("Using the database", dev.communicate(timeout=DEADLINE_SECONDS)[1])
 
 
 if __name__ == "__main__":

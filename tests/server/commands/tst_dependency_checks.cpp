@@ -254,7 +254,7 @@ void TestDependencyChecks::aFailingKeyServiceIsExplained()
 void TestDependencyChecks::checkConfigReadsServiceEnvFile()
 {
     const QTemporaryDir folder;
-    QByteArray content = "export LOG_LEVEL=debug\n";
+    QByteArray content;
     for (const auto &[name, value] : complete(PostgresFixture::instance().freshDatabase()))
         content += name.toUtf8() + '=' + value.toUtf8() + '\n';
     const QString file = writeFile(folder.path(), u"server.env"_s, content);
@@ -263,9 +263,10 @@ void TestDependencyChecks::checkConfigReadsServiceEnvFile()
     QVERIFY2(ended.exitCode == 0, (ended.out + ended.error).constData());
     QVERIFY2(ended.out.contains(file.toUtf8()), ended.out.constData());
     // `export` is shell syntax. systemd ignores the line.
+    (void)writeFile(folder.path(), u"server.env"_s, "export LOG_LEVEL=debug\n" + content);
     const Ended doctor = runServer(QStringList{u"doctor"_s} + options, {});
     QCOMPARE(doctor.exitCode, 1);
-    QVERIFY2(doctor.out.contains("“export LOG_LEVEL=…”"), doctor.out.constData());
+    QVERIFY2(doctor.out.contains("FAIL  settings     : Line 1 of"), doctor.out.constData());
     // Nor does it read a line behind a byte order mark.
     (void)writeFile(folder.path(), u"server.env"_s, "\xef\xbb\xbfLOG_LEVEL=debug\n" + content);
     const Ended marked = runServer(QStringList{u"doctor"_s} + options, {});

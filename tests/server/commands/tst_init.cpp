@@ -31,6 +31,7 @@ private Q_SLOTS:
     void missingInputsAreReported();
     void firstRunCreatesDatabaseAdminAndSettings();
     void secondRunIsRefused();
+    void anotherApplicationsDatabaseIsLeftAlone();
     void existingDatabaseRoleGetsNewPasswordOnlyWithTakeOverFlag();
     void noPasswordIsPrintedIfSavingFails();
     void existingEnvFileSettingsAreUsedAndKept();
@@ -123,8 +124,9 @@ void TestInit::firstRunCreatesDatabaseAdminAndSettings()
     QFile file(m_envFile);
     QVERIFY(file.open(QIODevice::ReadOnly));
     QVERIFY(file.readAll().startsWith("# Settings of sb-server\n#API_ADDR=:8080\n"));
-    for (const char *expectedText : {"shown once", "1. Set API_ADDR, SB_TLS_CERT_FILE",
-                                     "sb-server serve --env-file", "Add an agent"})
+    for (const char *expectedText :
+         {"shown once", "1. Set API_ADDR, SB_TLS_CERT_FILE", "sb-server serve --env-file",
+          "second-factor enable", "Add an agent"})
         QVERIFY2(ended.out.contains(expectedText), ended.out.constData());
     struct stat facts = {};
     QCOMPARE(::stat(QFile::encodeName(m_envFile).constData(), &facts), 0);
@@ -133,6 +135,7 @@ void TestInit::firstRunCreatesDatabaseAdminAndSettings()
     for (const auto &[name, value] : m_given)
         QCOMPARE(made.at(name), value);
     QVERIFY(made.at(u"SB_JWT_SECRET"_s).size() >= 64);
+    QCOMPARE(made.at(u"SB_SECOND_FACTOR"_s), u"required"_s);
     // The server's role owns nothing and is not a superuser.
     QCOMPARE(sqlValue(m_clusterUrl,
                       "SELECT rolsuper OR rolcreatedb OR rolcreaterole FROM pg_roles WHERE "
@@ -157,6 +160,21 @@ void TestInit::secondRunIsRefused()
     QCOMPARE(again.exitCode, 1);
     QVERIFY(again.error.contains("server.env"));
     QVERIFY(settingsFrom(m_envFile) == before);
+}
+
+void TestInit::anotherApplicationsDatabaseIsLeftAlone()
+{
+    runSql(m_clusterUrl, "CREATE DATABASE shop");
+    runSql(storage::conninfoWith(m_clusterUrl, {{u"dbname"_s, u"shop"_s}}),
+           "CREATE TABLE orders ()");
+    const Ended ended = runServer(arguments() << u"--database=shop"_s << u"--app-role=shop_app"_s
+                                              << u"--env-file"_s << m_dir.filePath(u"shop.env"_s),
+                                  m_given);
+    QCOMPARE(ended.exitCode, 1);
+    QVERIFY2(ended.error.contains("belongs to another application"), ended.error.constData());
+    QCOMPARE(sqlValue(m_clusterUrl, "SELECT pg_get_userbyid(datdba) = current_user FROM "
+                                    "pg_database WHERE datname = 'shop'"),
+             u"t"_s);
 }
 
 /// A second machine with the same database has no settings file, but the server's role exists.
@@ -187,6 +205,8 @@ void TestInit::existingDatabaseRoleGetsNewPasswordOnlyWithTakeOverFlag()
          {"already exists", "1. sb-server doctor", "export SB_SERVER=https://broker.example.org\n"})
         QVERIFY2(taken.out.contains(expectedText), taken.out.constData());
     QVERIFY(settingsFrom(m_envFile).at(u"DATABASE_URL"_s) != url);
+    // The installation already has users, who may not have a second factor.
+    QVERIFY(!settingsFrom(m_envFile).contains(u"SB_SECOND_FACTOR"_s));
     QCOMPARE(sqlValue(settingsFrom(m_envFile).at(u"DATABASE_URL"_s), "SELECT current_user"),
              u"init app"_s);
 }
@@ -226,7 +246,7 @@ void TestInit::existingEnvFileSettingsAreUsedAndKept()
     QVERIFY(written.open(QIODevice::ReadOnly));
     const QByteArray made = written.readAll();
     QVERIFY(made.startsWith(content));
-    QCOMPARE(settingsFrom(file).size(), 3U);
+    QCOMPARE(settingsFrom(file).size(), 4U);
     QVERIFY(made.contains("\nAPI_ADDR=\":8080\"\n"));
 }
 
@@ -234,6 +254,7 @@ void TestInit::settingsFromEnvironmentAreWrittenToEnvFile_data()
 {
     const QString secret = u"0123456789abcdef0123456789abcdef0123"_s;
     QTest::addColumn<Settings>("given");
+    QTest::newRow("second factor") << Settings{{u"SB_SECOND_FACTOR"_s, u"optional"_s}};
     QTest::newRow("secret") << Settings{{u"SB_JWT_SECRET"_s, secret}};
     QTest::newRow("file of a secret") << Settings{
         {u"SB_JWT_SECRET_FILE"_s, writeFile(m_dir.path(), u"jwt"_s, secret.toLatin1())}};
@@ -316,9 +337,10 @@ void TestInit::serveRejectsMissingOrMalformedEnvFile()
     };
     rejects(u""_s, 2, "requires a value");
     rejects(m_dir.filePath(u"missing.env"_s), 1, "missing.env: No such file");
-    for (const QByteArray &content :
-         {"export SB_ENV=dev\n"_ba, "\xef\xbb\xbfSB_ENV=dev\n"_ba, "\xff\xfeS\0=\0x\0"_ba})
-        rejects(writeFile(m_dir.path(), u"malformed.env"_s, content), 2, "invalid variable name");
+    rejects(writeFile(m_dir.path(), u"malformed.env"_s, "export SB_ENV=dev\n"), 2,
+            "invalid variable name");
+    for (const QByteArray &content : {"\xef\xbb\xbfSB_ENV=dev\n"_ba, "\xff\xfeS\0=\0x\0"_ba})
+        rejects(writeFile(m_dir.path(), u"malformed.env"_s, content), 2, "Save it as UTF-8");
 }
 
 void TestInit::doctorReportsMisconfiguration_data()

@@ -122,9 +122,10 @@ void TestRefusedSettings::systemdUnitDoesNotRestartOnConfigErrors()
     const QRegularExpression codes(u"^RestartPreventExitStatus=2 78$"_s,
                                    QRegularExpression::MultilineOption);
     QVERIFY(codes.match(text).hasMatch());
-    // systemd applies RestartPreventExitStatus only to the main process. It would repeat a failing
-    // ExecStartPre forever, unless "-" makes it ignore the failure.
-    QCOMPARE(text.count(u"ExecStartPre="_s), text.count(u"ExecStartPre=-"_s));
+    // systemd applies RestartPreventExitStatus only to the main process, and repeats a failing
+    // ExecStartPre forever. So that command must not use the key service.
+    QCOMPARE(text.count(u"\nExecStartPre="_s),
+             text.count(u"\nExecStartPre=+/usr/bin/sb-server check-config --syntax-only "_s));
 }
 
 void TestRefusedSettings::hungHsmDoesNotBlockShutdown()

@@ -39,7 +39,7 @@ struct Ended
 Ended runOn(const QString &program, const QStringList &arguments, const QString &databaseUrl)
 {
     QProcess process;
-    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    QProcessEnvironment environment = test::environmentWithoutSettings();
     environment.insert(u"DATABASE_URL"_s, databaseUrl);
     process.setProcessEnvironment(environment);
     process.setProcessChannelMode(QProcess::MergedChannels);
@@ -247,7 +247,9 @@ void TestRestore::invalidBackupOrNonEmptyDatabaseIsRefused()
     test::runSql(database, "CREATE TABLE somebodys (id integer)");
     const Ended full = script(u"restore"_s, m_file, database);
     QCOMPARE(full.exitCode, 1);
-    QVERIFY2(full.output.contains("not empty"), full.output.constData());
+    QVERIFY2(full.output.contains("belongs to another application"), full.output.constData());
+    test::runSql(database, "DROP TABLE somebodys; CREATE VIEW somebodys AS SELECT 1");
+    QVERIFY(script(u"restore"_s, m_file, database).output.contains("not empty"));
     QCOMPARE(test::sqlValue(database, "SELECT count(*) FROM pg_class WHERE relname = 'users'"),
              u"0"_s);
 }
@@ -381,7 +383,7 @@ void TestRestore::serverWorksNormallyAfterRestore()
 
     // With a wrong key the server refuses to start and changes nothing.
     QProcess wrongKey;
-    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    QProcessEnvironment environment = test::environmentWithoutSettings();
     for (const auto &[name, value] : std::map<QString, QString>{
              {u"SB_ENV"_s, u"dev"_s},
              {u"DATABASE_URL"_s, app},
@@ -518,11 +520,11 @@ void TestRestore::restoresBackupFromFirstVersion()
         u"bash"_s,
         {u"-ec"_s,
          u"psql --no-psqlrc --single-transaction --set ON_ERROR_STOP=1 --file "
-         u"\"$SB_SOURCE_DIR/tests/e2e/released/database.sql\" "
+         u"\"$1/tests/e2e/released/database.sql\" "
          "--command \"SET session_replication_role = replica; UPDATE public.audit_events SET xid = "
          "(xid::text::int + 9000000)::text::xid8\" "
          "\"$DATABASE_URL\"; pg_dump --format custom --no-owner --no-acl --file \"$0\" \"$DATABASE_URL\""_s,
-         file},
+         file, qEnvironmentVariable("SB_SOURCE_DIR")},
         old);
     QVERIFY2(dumped.exitCode == 0, dumped.output.constData());
     const QString owner = emptyDatabase();

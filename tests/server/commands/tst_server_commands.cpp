@@ -62,11 +62,14 @@ void TestServerCommands::doctorUsesServiceSettingsNotShellVariables()
     QVERIFY2(ended.exitCode == 0, (ended.out + ended.error).constData());
     QVERIFY2(ended.out.contains("ok    database"), ended.out.constData());
     // In a container there may be no settings file, so the environment applies.
-    Settings whole = exported;
-    whole[u"DATABASE_URL"_s] = database;
+    const Settings whole{{u"SB_JOB_LEASE"_s, u"soon"_s}, {u"DATABASE_URL"_s, database}};
     const Ended environment = runServer(command, whole);
     QCOMPARE(environment.exitCode, 1);
     QVERIFY2(environment.out.contains("SB_JOB_LEASE"), environment.out.constData());
+
+    const Ended nobody = runServer(QStringList(command) << u"--service-user=secret-brokre"_s, {});
+    QCOMPARE(nobody.exitCode, 2);
+    QVERIFY2(nobody.error.contains("secret-brokre"), nobody.error.constData());
 
     // systemd 252 reads the next line as part of the comment.
     QFile settings(file);
@@ -74,12 +77,8 @@ void TestServerCommands::doctorUsesServiceSettingsNotShellVariables()
             settings.write("# until May: \\\nLOG_LEVEL=warn\n"));
     settings.close();
     const Ended hidden = runServer(command, exported);
-    QVERIFY2(hidden.exitCode == 0 && hidden.out.contains("warn  settings     : Line 6 of "),
+    QVERIFY2(hidden.exitCode == 1 && hidden.out.contains("FAIL  settings     : Line 7 of "),
              (hidden.out + hidden.error).constData());
-
-    const Ended nobody = runServer(QStringList(command) << u"--service-user=secret-brokre"_s, {});
-    QCOMPARE(nobody.exitCode, 2);
-    QVERIFY2(nobody.error.contains("secret-brokre"), nobody.error.constData());
 }
 
 void TestServerCommands::settingsAreReadAsSystemdReadsThem_data()

@@ -463,41 +463,69 @@ private Q_SLOTS:
         }
     }
 
-    void warnsAboutUnknownVariablesAndRedisUrl()
+    void unknownNameIsRefusedExceptInDevelopment_data()
+    {
+        QTest::addColumn<QString>("advice");
+        const auto row = [](const char *name, const char *nearest) {
+            QTest::newRow(name) << u"Did you mean %1?"_s.arg(QLatin1StringView(nearest));
+        };
+        row("SB_JOB_LEESE", "SB_JOB_LEASE");
+        row("SB_SECONDFACTOR", "SB_SECOND_FACTOR");
+        row("sb_second_factor", "SB_SECOND_FACTOR");
+        row("SBSECOND_FACTOR", "SB_SECOND_FACTOR");
+        row("SB-SECOND-FACTOR", "SB_SECOND_FACTOR");
+        row("DATABASE_MAX_CONN", "DATABASE_MAX_CONNS");
+        row("API_ADR", "API_ADDR");
+        QTest::newRow("SB_COLOUR_OF_BUTTONS_PORT")
+            << u"Remove it, or look up the right name in docs/configuration.md."_s;
+    }
+
+    void unknownNameIsRefusedExceptInDevelopment()
+    {
+        QFETCH(const QString, advice);
+        const QString name = QString::fromLatin1(QTest::currentDataTag());
+        const QStringList expected{name + u" is not a recognized setting. "_s + advice};
+        QProcessEnvironment environment;
+        environment.insert(name, u"x"_s);
+        QCOMPARE(readEnvironment(environment).problems, expected);
+        QCOMPARE(readDatabaseSettings(environment).problems, expected);
+        environment.insert(u"SB_ENV"_s, u"dev"_s);
+        QCOMPARE(readEnvironment(environment).problems, QStringList());
+        QCOMPARE(readEnvironment(environment).warnings, expected);
+    }
+
+    void variablesOfOtherProgramsAreAccepted()
     {
         QProcessEnvironment environment;
-        environment.insert(u"SB_JOB_LEESE"_s, u"2s"_s);
-        environment.insert(u"REDIS_URL"_s, u"redis://x"_s);
-        environment.insert(u"HOME"_s, u"/root"_s);
+        for (const char *name :
+             {"HOME", "API_KEY", "DATABASE_HOST", "DATABASE_PORT_5432_TCP",
+              "SB_SERVER_SERVICE_HOST", "SB_SERVER_SERVICE_PORT", "SB_SERVER_SERVICE_PORT_HTTPS",
+              "SB_SERVER_PORT", "SB_SERVER_PORT_443_TCP_ADDR", "SB_SERVICE_HOST", "SB_PORT",
+              "REDIS_URL"})
+            environment.insert(QString::fromLatin1(name), u"x"_s);
+        environment.insert(u"SB_UNSET"_s, QString());
         const EnvironmentReading reading = readEnvironment(environment);
         QCOMPARE(reading.problems, QStringList());
-        QCOMPARE(reading.warnings.size(), 2);
-        QVERIFY(reading.warnings.at(0).startsWith(u"SB_JOB_LEESE "_s));
-        QVERIFY(reading.warnings.at(1).startsWith(u"REDIS_URL "_s));
+        QCOMPARE(reading.warnings.size(), 1);
+        QVERIFY(reading.warnings.at(0).startsWith(u"REDIS_URL "_s));
     }
 
     /// An administrator has them in the shell that also runs `sb-server migrate`.
-    void sbctlVariablesCauseNoWarning()
+    void sbctlVariablesAreAccepted()
     {
         for (const QString &name :
-             {u"SB_SERVER"_s, u"SB_CA_FILE"_s, u"SB_TOKEN_FILE"_s, u"SB_SIGNING_KEY"_s})
-            QCOMPARE(readOne(name, u"x"_s).warnings, QStringList());
+             {u"SB_SERVER"_s, u"SB_CA_FILE"_s, u"SB_TOKEN_FILE"_s, u"SB_SIGNING_KEY"_s,
+              u"SB_SERVICE_ACCOUNT"_s, u"SB_ID_TOKEN"_s, u"SB_ID_TOKEN_FILE"_s}) {
+            const EnvironmentReading reading = readOne(name, u"x"_s);
+            QCOMPARE(reading.problems + reading.warnings, QStringList());
+        }
     }
 
-    /// Valid values that are probably mistakes.
-    void warnsAboutLikelyTypos()
+    void incompleteAddressIsRefused()
     {
-        QProcessEnvironment environment;
-        environment.insert(u"DATABASE_MAX_CONN"_s, u"20"_s);
-        environment.insert(u"DATABASE_PORT_5432_TCP"_s, u"tcp://10.0.0.9:5432"_s);
-        environment.insert(u"SB_TRUSTED_PROXIES"_s, u"10.0.0, 10.1.2.3, 10.2.0.0/16"_s);
-        const EnvironmentReading reading = readEnvironment(environment);
-        QCOMPARE(reading.problems, QStringList());
-        QCOMPARE(
-            reading.warnings,
-            (QStringList{u"DATABASE_MAX_CONN is not a recognized setting and is ignored."_s,
-                         u"SB_TRUSTED_PROXIES contains 10.0.0, which is interpreted as the network "
-                         u"10.0.0.0/24. If you meant a single address, write it out in full."_s}));
+        QCOMPARE(readOne(u"SB_TRUSTED_PROXIES"_s, u"10.0.0, 10.1.2.3, 10.2.0.0/16"_s).problems,
+                 QStringList{u"SB_TRUSTED_PROXIES contains the incomplete address 10.0.0. Write it "
+                             u"out in full, or write 10.0.0.0/24 for the whole network."_s});
     }
 
     /// Everybody behind the proxy would count as one client.

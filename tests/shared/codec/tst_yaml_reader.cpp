@@ -187,9 +187,9 @@ private Q_SLOTS:
         const QByteArray trailing = "{\"a\": \"x\"}\n,";
         QVERIFY(!readYaml(trailing, YamlReading::Typed));
         for (const YamlReading reading :
-             {YamlReading::Typed, YamlReading::Lenient, YamlReading::LenientLastKey}) {
+             {YamlReading::Typed, YamlReading::Textual, YamlReading::Lenient}) {
             const auto read = readYaml(trailing, reading);
-            const QString message = read ? read->slips.at(0).message : read.error().message;
+            const QString message = read ? read->warnings.at(0) : read.error().message;
             QVERIFY2(message.startsWith("line 2"_L1), qPrintable(message));
             QVERIFY(message.contains("comma outside"_L1) ||
                     message.contains("must not be followed"_L1));
@@ -224,13 +224,12 @@ private Q_SLOTS:
         QFETCH(const QByteArray, bytes);
         QFETCH(const QString, message);
         QVERIFY(!readYaml(bytes, YamlReading::Typed));
-        for (const YamlReading reading : {YamlReading::Lenient, YamlReading::LenientLastKey}) {
-            const auto read = readYaml(bytes, reading);
-            QVERIFY2(read, read ? "" : qPrintable(read.error().message));
-            QCOMPARE(read->value[u"a"].toString(), u"x"_s);
-            QCOMPARE(read->slips.size(), 1U);
-            QVERIFY2(read->slips[0].message.contains(message), qPrintable(read->slips[0].message));
-        }
+        QVERIFY(!readYaml(bytes, YamlReading::Textual));
+        const auto read = readYaml(bytes, YamlReading::Lenient);
+        QVERIFY2(read, read ? "" : qPrintable(read.error().message));
+        QCOMPARE(read->value[u"a"].toString(), u"x"_s);
+        QCOMPARE(read->warnings.size(), 1);
+        QVERIFY2(read->warnings[0].contains(message), qPrintable(read->warnings[0]));
     }
 
     void duplicateKeyReportsLineOfEffectiveValue()
@@ -239,9 +238,6 @@ private Q_SLOTS:
         const YamlFile first = readYaml(text, YamlReading::Lenient).value();
         QCOMPARE(first.value[u"a"][u"b"].toString(), u"x"_s);
         QCOMPARE(lineOf(first.lines, u"/a/b"_s), 2);
-        const YamlFile last = readYaml(text, YamlReading::LenientLastKey).value();
-        QCOMPARE(last.value[u"a"][u"b"].toString(), u"y"_s);
-        QCOMPARE(lineOf(last.lines, u"/a/b"_s), 3);
     }
 
     void valueUnderOverlongKeyGetsLineNumberOfAncestor()

@@ -33,7 +33,7 @@ void addPeople(const QString &ownerUrl)
 {
     for (const QString &role : peopleRoles()) {
         QProcess process;
-        QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+        QProcessEnvironment environment = environmentWithoutSettings();
         environment.insert(u"DATABASE_URL"_s, ownerUrl);
         process.setProcessEnvironment(environment);
         process.start(programPath(u"sb-server"_s),

@@ -15,6 +15,7 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QLockFile>
+#include <QRegularExpression>
 #include <QTest>
 
 namespace sb::test {
@@ -127,14 +128,31 @@ ProgramFixture::~ProgramFixture()
         stopServer();
 }
 
-QProcessEnvironment ProgramFixture::environment() const
+QProcessEnvironment environmentWithoutSettings()
 {
     QProcessEnvironment made = QProcessEnvironment::systemEnvironment();
-    made.insert(u"SB_LOGIN_RATE"_s, u"100000"_s);
-    made.insert(u"SB_RATE_LIMIT"_s, u"0"_s);
-    made.insert(u"PGOPTIONS"_s, u"-c statement_timeout=%1"_s.arg(deadlineMs));
-    for (const auto &[name, value] : m_environment)
-        made.insert(name, value);
+    for (const QString &name : made.keys()) {
+        if (name.startsWith("SB_"_L1))
+            made.remove(name);
+    }
+    return made;
+}
+
+QProcessEnvironment ProgramFixture::environmentFor(Program program) const
+{
+    static const QRegularExpression agentSetting(
+        u"\\ASB_(CLAIM_|HEARTBEAT_|CLUSTER_NAME|REPORT_KEY_NAMES|SHUTDOWN_GRACE)"_s);
+    QProcessEnvironment made = environmentWithoutSettings();
+    if (program == Program::Server) {
+        made.insert(u"SB_LOGIN_RATE"_s, u"100000"_s);
+        made.insert(u"SB_RATE_LIMIT"_s, u"0"_s);
+        made.insert(u"PGOPTIONS"_s, u"-c statement_timeout=%1"_s.arg(deadlineMs));
+    }
+    for (const auto &[name, value] : m_environment) {
+        if (!name.startsWith("SB_"_L1) ||
+            name.contains(agentSetting) == (program == Program::Agent))
+            made.insert(name, value);
+    }
     return made;
 }
 
@@ -146,7 +164,7 @@ void ProgramFixture::startServer()
         copyInstance(m_dir.path());
     const QString readyFile = m_dir.filePath(u"ready.json"_s);
     QFile::remove(readyFile);
-    m_server.setProcessEnvironment(environment());
+    m_server.setProcessEnvironment(environmentFor(Program::Server));
     m_server.setStandardOutputFile(m_dir.filePath(u"server.out"_s), QIODevice::Append);
     m_server.setStandardErrorFile(m_dir.filePath(u"server.log"_s), QIODevice::Append);
     m_server.start(programPath(u"sb-server"_s),
@@ -200,7 +218,7 @@ void ProgramFixture::startAgent()
         m_agentId = minted.object().value("id"_L1).toString();
         m_agentSecret = minted.object().value("agent_secret"_L1).toString();
     }
-    QProcessEnvironment made = environment();
+    QProcessEnvironment made = environmentFor(Program::Agent);
     made.insert(u"SB_CP_ENDPOINT"_s, u"http://127.0.0.1:%1"_s.arg(m_port));
     made.insert(u"SB_INSECURE_TRANSPORT"_s, u"true"_s);
     made.insert(u"SB_AGENT_ID"_s, m_agentId);

@@ -16,12 +16,16 @@ namespace sb::test {
 /// Returns the path of a program under test, in the directory SB_BINARY_DIR.
 [[nodiscard]] QString programPath(const QString &name);
 
+/// Returns this process's environment without variables such as SB_BINARY_DIR, which the server and
+/// the agent would refuse.
+[[nodiscard]] QProcessEnvironment environmentWithoutSettings();
+
 class ProgramFixture
 {
 public:
     using Environment = std::map<QString, QString>;
 
-    /// `environment` adds settings to those of the bench, for both programs.
+    /// `environment` has more settings. Each program gets only its own.
     explicit ProgramFixture(Environment environment = {});
     ProgramFixture(const ProgramFixture &) = delete;
     ProgramFixture &operator=(const ProgramFixture &) = delete;
@@ -70,10 +74,12 @@ public:
     [[nodiscard]] QByteArray logs() const;
 
 private:
+    enum class Program { Server, Agent };
+
     void forgetToken(const QString &role) { m_tokens.erase(role); }
 
     [[nodiscard]] QByteArray tokenOf(const QString &role);
-    [[nodiscard]] QProcessEnvironment environment() const;
+    [[nodiscard]] QProcessEnvironment environmentFor(Program program) const;
 
     QTemporaryDir m_dir;
     Environment m_environment;

@@ -31,6 +31,15 @@ spec:
           command: [sb-server, migrate, --app-role, {{ .Values.migration.appRole | quote }}]
           env:
             {{- $settings := dict "DATABASE_URL_FILE" (print "/etc/secret-broker/" .Values.migration.secretKey) }}
+            {{- /* The Job checks the server's settings for typos, so that it doesn't migrate for servers that can't start. Images before 0.11.0
+                   would also need the server's files. */}}
+            {{- if not (include "secret-broker.image" . | regexMatch ":v?0\\.([0-9]|10)([-._@]|$)") }}
+            {{- range $name, $value := .Values.server.settings }}
+            {{- if regexMatch "^(?i:SB)|^(API|DATABASE)_" $name }}
+            {{- $settings = merge $settings (dict $name $value) }}
+            {{- end }}
+            {{- end }}
+            {{- end }}
             {{- include "secret-broker.environment" (list . "migration" $settings) | trim | nindent 12 }}
       volumes:
         - name: secrets

@@ -1,15 +1,16 @@
-#include "server/commands/settings_file.h"
+#include "shared/process/settings_file.h"
 
 #include "shared/codec/file_text.h"
 
 #include <algorithm>
+#include <set>
 #include <string_view>
 #include <utility>
 
 #include <QFile>
 #include <QRegularExpression>
 
-namespace sb::app {
+namespace sb::process {
 
 using namespace Qt::StringLiterals;
 using core::ErrorCode;
@@ -105,9 +106,12 @@ private:
 struct Reading
 {
     std::map<QString, QString> settings = {};
-    /// The lines on which an assignment starts.
-    std::vector<NamedLine> assignments = {};
-    std::vector<qsizetype> openComments = {};
+    /// Maps each line that starts an assignment to the text before its `=`.
+    std::map<qsizetype, QString> assignments = {};
+    /// The lines that are neither blank, a comment nor part of an assignment.
+    std::set<qsizetype> strayLines = {};
+    /// The comments that end with a backslash.
+    std::set<qsizetype> openComments = {};
 };
 
 Reading readingOf(const QByteArray &content)
@@ -124,12 +128,14 @@ Reading readingOf(const QByteArray &content)
         const QByteArray text = line.trimmed();
         if (text.startsWith('#') || text.startsWith(';')) {
             if (line.endsWith('\\'))
-                reading.openComments.push_back(number);
+                reading.openComments.insert(number);
             at += line.size();
             continue;
         }
         const QByteArray name = line.first(std::max<qsizetype>(equals, 0)).trimmed();
         if (name.isEmpty()) {
+            if (!text.isEmpty())
+                reading.strayLines.insert(number);
             at += line.size();
             continue;
         }
@@ -139,9 +145,32 @@ Reading readingOf(const QByteArray &content)
             ++at;
         if (isValidName(textOf(name)))
             reading.settings.insert_or_assign(textOf(name), value.text());
-        reading.assignments.push_back({.number = number, .name = textOf(name)});
+        reading.assignments.emplace(number, textOf(name));
     }
     return reading;
+}
+
+/// Returns what is wrong with one line of the file, or an empty string.
+QString validateLine(const Reading &reading, qsizetype number, const QByteArray &line)
+{
+    static const QRegularExpression firstWord(u"\\A\\s*([A-Za-z0-9_]+)"_s);
+    if (reading.strayLines.contains(number))
+        return u"is not a setting or a comment. Write NAME=value, or start the line with #."_s;
+    const QString word = firstWord.match(QString::fromLatin1(line)).captured(1);
+    const auto assignment = reading.assignments.find(number);
+    if (assignment == reading.assignments.end())
+        return isSetting(word) ? u"continues the value above it instead of setting a variable. "
+                                 u"Check for an unclosed quote or a trailing backslash."_s
+                               : QString();
+    if (!isValidName(assignment->second))
+        return u"has an invalid variable name. Write NAME=value without “export”. systemd logs "
+               u"such lines, so if it has read a secret there, replace the secret."_s;
+    if (isSetting(word.toUpper()) && !isSetting(word))
+        return u"has a setting's name in lowercase. Write it in capitals."_s;
+    if (reading.openComments.contains(number - 1))
+        return u"follows a comment that ends with a backslash, so systemd before version 254 "
+               u"ignores it. Remove the backslash."_s;
+    return {};
 }
 
 } // namespace
@@ -168,41 +197,27 @@ std::map<QString, QString> settingsIn(const QByteArray &content)
     return readingOf(content).settings;
 }
 
-std::vector<qsizetype> openComments(const QByteArray &content)
+QStringList settingsFileProblems(const QByteArray &content, const QString &path)
 {
-    return readingOf(content).openComments;
-}
-
-std::vector<NamedLine> invalidNames(const QByteArray &content)
-{
-    std::vector<NamedLine> lines = readingOf(content).assignments;
-    std::erase_if(lines, [](const NamedLine &line) { return isValidName(line.name); });
-    return lines;
-}
-
-QStringList ineffectiveLineWarnings(const QByteArray &content, const QString &path)
-{
-    static const QRegularExpression firstWord(u"\\A\\s*([A-Za-z0-9_]+)"_s);
-    std::map<qsizetype, QString> assigned;
-    for (const NamedLine &line : readingOf(content).assignments)
-        assigned.emplace(line.number, line.name);
-    QStringList warnings;
+    if (content.contains('\0') || content.startsWith("\xef\xbb\xbf"))
+        return {u"%1 is UTF-16 or starts with a byte order mark, which systemd cannot read. Save "
+                u"it as UTF-8 without a byte order mark."_s.arg(path)};
+    const Reading reading = readingOf(content);
+    QStringList problems;
     qsizetype number = 0;
     for (const QByteArray &line : content.split('\n')) {
-        const auto assignment = assigned.find(++number);
-        const QString name = firstWord.match(QString::fromLatin1(line)).captured(1).toUpper();
-        if (isSetting(name) && (assignment == assigned.end() || assignment->second != name))
-            warnings.append(
-                u"Line %1 of %2 starts with a setting's name but doesn't set it. Write NAME=value "
-                u"with the name in capitals, and check the lines above for an unclosed quote or a "
-                u"trailing backslash."_s.arg(QString::number(number), path));
+        if (const QString what = validateLine(reading, ++number, line); !what.isEmpty())
+            problems.append(u"Line %1 of %2 %3"_s.arg(QString::number(number), path, what));
     }
-    return warnings;
+    return problems;
 }
 
-bool hasMalformedLines(const QByteArray &content)
+QProcessEnvironment environmentIn(const QByteArray &content)
 {
-    return !invalidNames(content).empty() || !ineffectiveLineWarnings(content, {}).isEmpty();
+    QProcessEnvironment environment;
+    for (const auto &[name, value] : settingsIn(content))
+        environment.insert(name, value);
+    return environment;
 }
 
 bool isSetting(const QString &name)
@@ -211,4 +226,4 @@ bool isSetting(const QString &name)
            name.startsWith("DATABASE_"_L1) || name == "LOG_LEVEL"_L1;
 }
 
-} // namespace sb::app
+} // namespace sb::process

@@ -1,0 +1,13 @@
+// Finds the word that the user most likely meant.
+#pragma once
+
+#include <QString>
+#include <QStringList>
+
+namespace sb::core {
+
+/// Returns the word in `known` that is most similar to `typed`, ignoring case, or an empty string
+/// if none is close.
+[[nodiscard]] QString nearestWord(const QString &typed, const QStringList &known);
+
+} // namespace sb::core
