@@ -24,3 +24,8 @@ endforeach()
 sb_add_test(tst_agent_exactly_once LIBS sb_test_peers SOURCES agent_fixture.h faulty_stores.cpp TIMEOUT 2400)
 add_dependencies(tst_agent_exactly_once sb-agent)
 set_tests_properties(tst_agent_exactly_once PROPERTIES COST 600)
+
+# sb-agent with a real server.
+set(SB_SCRIPTS_NEED sb-server sb-agent sb_fake_vault)
+sb_add_python_test(test_agent_threads POSTGRES IMPORTS tests/e2e tests/company LABELS long threads TIMEOUT 1200)
+add_dependencies(sb_thread_tests ${SB_SCRIPTS_NEED})

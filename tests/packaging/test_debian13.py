@@ -3,4 +3,4 @@
 
 import other_debian
 
-other_debian.main("trixie", "debian13", "core")
+other_debian.main("trixie", "debian13", "core console")
