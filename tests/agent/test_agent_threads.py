@@ -8,7 +8,7 @@ import signal
 import unittest
 from pathlib import Path
 
-from harness import BIN, DEADLINE_SECONDS, wait_for
+from harness import BIN, DEADLINE_SECONDS, SOURCE, wait_for
 from released_server import DatabaseTest
 from stores import Vault
 
@@ -29,7 +29,14 @@ class AgentThreads(DatabaseTest):
         self.agent = self.start_process([f"{BIN}/sb-agent"], "agent", {
             "SB_CP_ENDPOINT": f"http://127.0.0.1:{self.port}", "SB_INSECURE_TRANSPORT": "true", "SB_AGENT_ID": agent["id"],
             "SB_AGENT_SECRET": agent["agent_secret"], "SB_LOCAL_ADDR": "127.0.0.1:0", "SB_CLAIM_CONCURRENCY": str(CONCURRENCY),
-            "SB_CLAIM_INTERVAL": "100ms", "SB_HEARTBEAT_INTERVAL": "1s", "SB_SHUTDOWN_GRACE": "1s", **settings})
+            "SB_CLAIM_INTERVAL": "100ms", "SB_HEARTBEAT_INTERVAL": "1s", "SB_SHUTDOWN_GRACE": "1s", "TSAN_OPTIONS": self.tsan_options(),
+            **settings})
+
+    def tsan_options(self):
+        """TSan reads only one file of suppressions, the last that its options name."""
+        both = Path(self.folder, "suppressions.txt")
+        both.write_bytes(b"".join(Path(SOURCE, "cmake", name).read_bytes() for name in ("tsan_suppressions.txt", "tsan_agent_suppressions.txt")))
+        return f"{os.environ.get('TSAN_OPTIONS', '')}:suppressions={both}"
 
     def start_agent_for_vault(self):
         self.vault = Vault(self.folder)
