@@ -2203,6 +2203,7 @@ CREATE TABLE user_identities (
     created_at timestamp with time zone DEFAULT now() NOT NULL,
     groups jsonb,
     external_id text,
+    has_too_many_groups boolean DEFAULT false NOT NULL,
     CONSTRAINT user_identities_external_id_check CHECK ((external_id <> ''::text)),
     CONSTRAINT user_identities_groups_check CHECK (((groups IS NULL) OR (jsonb_typeof(groups) = 'array'::text))),
     CONSTRAINT user_identities_issuer_check CHECK ((issuer <> ''::text)),
@@ -2517,6 +2518,15 @@ CREATE TABLE scim_tokens (
     revoked_at timestamp with time zone
 );
 
+-- The accounts that the identity provider will disable through SCIM when their owner leaves.
+-- Last changed in 0136_people_who_left.sql.
+CREATE VIEW scim_managed_users AS
+ SELECT scim_users.user_id
+   FROM scim_users
+  WHERE (scim_users.active AND (EXISTS ( SELECT
+           FROM scim_tokens
+          WHERE (scim_tokens.revoked_at IS NULL))));
+
 CREATE TABLE secret_wraps (
     id uuid NOT NULL,
     request_id uuid NOT NULL,
@@ -2714,7 +2724,7 @@ CREATE TABLE user_trusts (
     permissions jsonb NOT NULL,
     created_at timestamp with time zone DEFAULT now() NOT NULL,
     last_used_at timestamp with time zone,
-    refuses_outsiders boolean DEFAULT false NOT NULL,
+    refuses_outsiders boolean DEFAULT true NOT NULL,
     CONSTRAINT user_trusts_claims_check CHECK ((jsonb_typeof(claims) = 'object'::text)),
     CONSTRAINT user_trusts_keys_check CHECK ((jsonb_typeof(keys) = 'object'::text)),
     CONSTRAINT user_trusts_permissions_check CHECK ((jsonb_typeof(permissions) = 'array'::text))
@@ -2735,6 +2745,19 @@ CREATE TABLE users (
     CONSTRAINT users_email_check CHECK (((email = lower(email)) AND (btrim(email) <> ''::text))),
     CONSTRAINT users_kind_check CHECK ((kind = ANY (ARRAY['person'::text, 'service'::text])))
 );
+
+-- The users who may be missing a role because their groups did not fit in the token at their last login. Omits those for whom SCIM reports
+-- every group that has a role.
+-- Last changed in 0136_people_who_left.sql.
+CREATE VIEW users_with_too_many_groups AS
+ SELECT i.user_id
+   FROM user_identities i
+  WHERE (i.has_too_many_groups AND (EXISTS ( SELECT
+           FROM group_roles r
+          WHERE ((NOT (EXISTS ( SELECT
+                   FROM scim_managed_users m
+                  WHERE (m.user_id = i.user_id)))) OR (NOT (r.group_name IN ( SELECT COALESCE(scim_groups.external_id, scim_groups.display_name) AS "coalesce"
+                   FROM scim_groups)))))));
 
 -- The parts of watched environments that the server cannot see (domain::WatchGap). Only active projects count. `kind` is:
 -- - not_discovered: no discovery has listed the place within two days.
@@ -3407,6 +3430,8 @@ CREATE UNIQUE INDEX sync_jobs_one_live_per_discover_target ON sync_jobs USING bt
 CREATE UNIQUE INDEX sync_jobs_one_live_per_request ON sync_jobs USING btree (request_id) WHERE (status = ANY (ARRAY['queued'::text, 'claimed'::text]));
 
 CREATE INDEX user_identities_by_external_id ON user_identities USING btree (issuer, external_id);
+
+CREATE INDEX user_identities_with_too_many_groups ON user_identities USING btree (user_id) WHERE has_too_many_groups;
 
 CREATE INDEX user_roles_by_end ON user_roles USING btree (ends_at) WHERE (ends_at IS NOT NULL);
 

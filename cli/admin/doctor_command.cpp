@@ -10,7 +10,6 @@
 #include "shared/api/provider_types.h"
 #include "shared/api/reports.h"
 #include "shared/api/store_names.h"
-#include "shared/api/trust.h"
 #include "shared/api/user.h"
 #include "shared/client/await.h"
 #include "shared/client/base_url.h"
@@ -255,33 +254,7 @@ std::optional<std::vector<Object>> fetchToCheck(Report &report, Session &session
     }
 }
 
-void checkTrusts(Report &report, Session &session, const QJsonValue &me)
-{
-    const QString what = u"trusts"_s;
-    if (!mayList(routes::users, [&] { return me; })) {
-        report.pass(what, u"Not checked: you don't have permission to list users"_s);
-        return;
-    }
-    const auto users = fetchToCheck<api::User>(report, session, what, routes::users);
-    for (const api::User &user : users.value_or(std::vector<api::User>())) {
-        if (!user.isService())
-            continue;
-        const auto trusts = fetchToCheck<api::Trust>(report, session, what, routes::userTrusts,
-                                                     {user.id.toString(QUuid::WithoutBraces)});
-        if (!trusts)
-            return;
-        for (const api::Trust &trust : *trusts) {
-            if (api::isOpenToOutsiders(trust))
-                report.warn(
-                    what, u"The trust “%1” for %2 accepts runs that outsiders can trigger (through "
-                          u"pull_request_target, for example). Delete it and add it again with "
-                          u"only the events it needs, such as --claim event_name=push."_s.arg(
-                              trust.name, user.email));
-        }
-    }
-}
-
-/// Warns about accounts that can bypass the identity provider.
+/// Warns about accounts whose access differs from what the identity provider says.
 void checkAccounts(Report &report, Session &session, const QJsonValue &me)
 {
     const QString what = u"accounts"_s;
@@ -500,8 +473,7 @@ void checkAsUser(Report &report, Session &session)
     const auto me = session.tryGet(contract::pathOf(routes::me));
     if (!me)
         return report.miss(u"agents"_s, me.error());
-    for (const auto check :
-         {checkAgents, checkAccounts, checkTrusts, checkCoverage, checkLint, checkTokens}) {
+    for (const auto check : {checkAgents, checkAccounts, checkCoverage, checkLint, checkTokens}) {
         if (!report.isServerAway())
             check(report, session, me->value);
     }

@@ -5,7 +5,6 @@
 #include "cli/core/report.h"
 #include "cli/terminal/secret_input.h"
 #include "cli/terminal/terminal_text.h"
-#include "shared/api/object_json.h"
 #include "shared/client/second_factor_api.h"
 #include "shared/codec/json_writer.h"
 #include "shared/contract/routes.h"
@@ -14,8 +13,8 @@
 namespace sb::cli {
 
 using namespace Qt::StringLiterals;
-using client::EnabledSecondFactor;
 using client::NewSecondFactor;
+using client::RecoveryCodes;
 using client::ResponseCallback;
 using client::SecondFactorApi;
 using core::SecretBytes;
@@ -69,40 +68,23 @@ void showKey(const NewSecondFactor &made)
         terminalSafe(groupedKey(made.secret))));
 }
 
-/// Lists the user's API tokens, because someone who knew only the password may have created one
-/// before the second factor was enabled.
-void warnAboutTokens(const std::vector<api::ApiToken> &tokens)
-{
-    if (tokens.empty())
-        return;
-    QStringList names;
-    for (const api::ApiToken &token : tokens)
-        names.append(u"“%1”"_s.arg(token.name));
-    printError(
-        terminalSafe(u"\nYour API tokens still work without a code: %1. If there are any you don't "
-                     u"recognize, run: sbctl token revoke me --all"_s.arg(names.join(u", "_s))));
-}
-
-int showEnabled(const Session &session, const EnabledSecondFactor &enabled)
+int showEnabled(const Session &session, const RecoveryCodes &codes)
 {
     // The server can't show the recovery codes again.
     printOnceOnly();
     if (session.form() == OutputForm::Json) {
         codec::JsonWriter json;
         json.beginObject().key(u"recovery_codes").beginArray();
-        for (const SecretBytes &code : enabled.recoveryCodes)
+        for (const SecretBytes &code : codes)
             json.utf8(core::viewOf(code));
-        json.endArray().key(u"api_tokens");
-        api::writeValue(json, enabled.tokens, {});
-        print(QString::fromUtf8(json.endObject().take()));
+        print(QString::fromUtf8(json.endArray().endObject().take()));
         return exit_codes::done;
     }
     print(u"Your second factor is enabled. If you lose your phone, log in with one of these "
           u"recovery codes. Each code works once. Store them somewhere safe, because they won't be "
           u"shown again:\n"_s);
-    for (const SecretBytes &code : enabled.recoveryCodes)
+    for (const SecretBytes &code : codes)
         print(u"  "_s + terminalSafe(core::toText(code)));
-    warnAboutTokens(enabled.tokens);
     return exit_codes::done;
 }
 
@@ -113,8 +95,8 @@ int confirmKey(Session &session)
     for (int tries = 1;; ++tries) {
         const auto code =
             orStop(promptSecret(u"Code from the app"_s, overTheApi), exit_codes::refused);
-        const auto enabled = session.wait<EnabledSecondFactor>(
-            [&](QObject *context, ResponseCallback<EnabledSecondFactor> callback) {
+        const auto enabled = session.wait<RecoveryCodes>(
+            [&](QObject *context, ResponseCallback<RecoveryCodes> callback) {
                 SecondFactorApi(session.api()).confirm(code, context, std::move(callback));
             });
         if (enabled)
@@ -128,6 +110,8 @@ int confirmKey(Session &session)
 int enableSecondFactor(Session &session, const Invocation &)
 {
     session.confirmLogin();
+    printNote(
+        u"Enabling a second factor will end your other sessions and revoke your API tokens."_s);
     const auto password = orStop(promptSecret(u"Your password"_s, overTheApi));
     const auto made = session.call(SecondFactorApi(session.api()).begin, password);
     showKey(made);
@@ -196,7 +180,7 @@ std::vector<Command> secondFactorCommands()
          .help = u"Enable a second factor\n\nEvery password login will require a code from an "
                  u"authenticator app on your phone. sbctl shows a QR code for the app, and "
                  u"recovery codes in case you lose your phone. Enabling it ends your other "
-                 u"sessions. Your API tokens remain valid, and sbctl lists them."_s,
+                 u"sessions and revokes your API tokens."_s,
          .examples = {u"sbctl second-factor enable"_s},
          .run = enableSecondFactor},
         {.words = {u"second-factor"_s, u"disable"_s},

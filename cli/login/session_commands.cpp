@@ -45,6 +45,12 @@ void endEarlierLogin(Session &session, SecretBytes token)
     });
 }
 
+void printAccountWarnings(const QJsonValue &me)
+{
+    for (const QJsonValue &warning : me[u"warnings"].toArray())
+        printError(terminalSafe(warning.toString()));
+}
+
 int keepLogin(Session &session, const Invocation &given, const LoginSession &opened)
 {
     auto earlier = session.tokens().load();
@@ -73,6 +79,8 @@ int keepLogin(Session &session, const Invocation &given, const LoginSession &ope
     else if (me && me->value[u"must_set_up_second_factor"].toBool())
         printError(u"This server requires a second factor. To set one up now, run: sbctl "
                    u"second-factor enable"_s);
+    if (me)
+        printAccountWarnings(me->value);
     return exit_codes::done;
 }
 
@@ -170,17 +178,14 @@ int changePassword(Session &session, const Invocation &given)
 {
     refuseTokenFile(session);
     session.confirmLogin();
+    printNote(u"Changing your password will end all your sessions and revoke your API tokens."_s);
     const auto change = askPasswords(given);
-    const auto chosenBy =
-        given.has(passwordFromStdin) ? client::ChosenBy::Script : client::ChosenBy::Person;
     session.orStop(session.wait<void>([&](QObject *context, ResponseCallback<void> callback) {
-        session.api().changePassword(change.current, change.wanted, chosenBy, context,
-                                     std::move(callback));
+        session.api().changePassword(change.current, change.wanted, context, std::move(callback));
     }));
     orStop(session.tokens().forget(), exit_codes::refused);
     reportChange(session, u"Changed your password. To log in again, run: sbctl login <email>"_s, {},
                  u"changed"_s, u"the password is changed; log in again"_s);
-    printNote(u"Any API tokens you have are still valid. To review them: sbctl token list me"_s);
     return exit_codes::done;
 }
 
@@ -190,6 +195,7 @@ int showOwnAccount(Session &session, const Invocation &)
     QJsonObject me = session.get(contract::pathOf(routes::me)).value.toObject();
     if (session.form() == OutputForm::Table)
         me.insert(u"server"_s, session.server().toDisplayString());
+    printAccountWarnings(me);
     return session.showObject(me,
                               {{u"server"_s, u"server"_s, Shown::AtTerminal},
                                {u"id"_s, u"id"_s},
@@ -239,8 +245,9 @@ std::vector<Command> sessionCommands()
          .options = {{passwordFromStdin,
                       {},
                       u"Read the current and new passwords from standard input, one per line"_s}},
-         .help = u"Change your password\n\nThis ends all your sessions, including those on other "
-                 u"machines. The prompt does not accept passwords that are easy to guess."_s,
+         .help =
+             u"Change your password\n\nThis ends all your sessions, including those on other "
+             u"machines, and revokes your API tokens. The new password must be hard to guess."_s,
          .examples = {u"sbctl passwd"_s},
          .run = changePassword},
     };

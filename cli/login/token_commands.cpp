@@ -124,10 +124,14 @@ std::vector<Command> tokenCommands()
                u"Permission to give the token (default: all of the account's current permissions)"_s,
                true},
               {toTokenFile, u"FILE"_s, u"Write the token to this file (mode 0600)"_s}},
-         .help = u"Create an API token for a service account or for yourself (me)\n\nThe token is "
-                 u"shown only once.\n\nA token keeps the permissions it was created with. If the "
-                 u"account is granted another role later, create a new token. If the account loses "
-                 u"a permission, so do its tokens."_s,
+         .help =
+             u"Create an API token for a service account or for yourself (me)\n\nThe token is "
+             u"shown only once.\n\nA token keeps the permissions it was created with. If the "
+             u"account is granted another role later, create a new token. If the account loses "
+             u"a permission, so do its tokens.\n\nYour own tokens are revoked when you change your "
+             u"password or enable a second factor. If you log in through an identity provider "
+             u"without SCIM, they also become inactive 7 days after your last login. For "
+             u"unattended jobs, use a service account."_s,
          .examples = {u"sbctl token create me laptop --valid 30d"_s,
                       u"sbctl token create ci@example.org pipeline --token-file token"_s},
          .run = createToken},

@@ -174,7 +174,7 @@ void LoginFlow::newPasswordAsked()
     if (!isChanged || !m_session.isSignedIn())
         return;
     keepLogin();
-    Q_EMIT noticeRaised(tr("Your password was changed. Any API tokens you have are still valid."));
+    Q_EMIT noticeRaised(tr("Your password was changed."));
 }
 
 void LoginFlow::askForSecondFactor()

@@ -146,8 +146,17 @@ void MainWindow::makeCentral()
     auto *column = new QVBoxLayout(central);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
+    auto *warnings = new Banner(central);
+    warnings->setObjectName(u"accountWarnings"_s);
+    warnings->hide();
+    connect(&m_session, &Session::stateChanged, warnings, [this, warnings] {
+        const QString text = m_session.user().warnings.join(u' ');
+        if (m_session.isSignedIn() && !text.isEmpty())
+            return warnings->showMessage(Tone::Warning, text);
+        warnings->hide();
+    });
     for (Banner *banner : std::initializer_list<Banner *>{
-             m_offline, m_expired, new WantedValuesBanner(m_session, central)}) {
+             m_offline, m_expired, warnings, new WantedValuesBanner(m_session, central)}) {
         banner->setProperty("across", true);
         column->addWidget(banner);
     }

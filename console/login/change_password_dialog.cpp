@@ -29,7 +29,7 @@ ChangePasswordDialog::ChangePasswordDialog(Session &session, QWidget *parent)
     addRow(tr("Confi&rm new password"), m_againField);
     addEffect(Tone::Info,
               session.isSignedIn()
-                  ? tr("This will end all your other sessions. API tokens will stay valid.")
+                  ? tr("This will end all your other sessions and revoke your API tokens.")
                   : tr("Choose a new password for %1 to continue.").arg(session.profile().email));
     connect(&m_session, &Session::stateChanged, this, &ChangePasswordDialog::follow);
     connect(&m_session, &Session::signInFailed, this, [this] { done(Rejected); });
@@ -47,8 +47,7 @@ void ChangePasswordDialog::fillCurrent()
 QString ChangePasswordDialog::signInHint() const
 {
     if (m_isChanged)
-        return tr("Your password was changed. Use the new one from now on. Any API tokens you have "
-                  "are still valid.");
+        return tr("Your password was changed. Use the new one from now on.");
     if (m_isUnclear)
         return tr(
             "The server did not confirm whether your password was changed. Try the new one first.");
@@ -82,7 +81,7 @@ void ChangePasswordDialog::send()
     QObject *context = call().start();
     m_session.expectEnd(context);
     m_session.broker().changePassword(
-        m_current, m_wanted, client::ChosenBy::Person, context,
+        m_current, m_wanted, context,
         call().ending<void>([this, wasUnclear](const client::ApiResult<void> &response) {
             if (!response)
                 return refused(response.error(), wasUnclear);

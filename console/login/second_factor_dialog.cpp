@@ -31,8 +31,7 @@ SecondFactorDialog::SecondFactorDialog(Session &session, QWidget *parent)
     : OnceDialog(session, tr("Second factor"), tr("&Show key"), parent),
       m_text(makeLabel(TextRole::Body, {}, this)), m_key(new AppKeyView(this)),
       m_password(new PasswordField(this)), m_code(new CodeField(this)),
-      m_securityKey(new SecurityKeyOffer(this)), m_tokens(makeLabel(TextRole::Body, {}, this)),
-      m_revokeTokens(new QPushButton(tr("&Revoke API tokens"), this)),
+      m_securityKey(new SecurityKeyOffer(this)),
       m_isRequired(session.state() == Session::State::SecondFactorDue)
 {
     setObjectName(u"secondFactorDialog"_s);
@@ -62,17 +61,6 @@ void SecondFactorDialog::makeRows()
     addField(u"/code"_s, tr("C&ode"), m_code);
     form().addRow(QString(), m_securityKey);
     connect(m_securityKey, &SecurityKeyOffer::opened, m_code, qOverload<>(&QWidget::setFocus));
-    m_tokens->setObjectName(u"tokens"_s);
-    m_tokens->setWordWrap(true);
-    m_revokeTokens->setObjectName(u"revokeTokens"_s);
-    m_revokeTokens->setToolTip(tr("Programs will no longer be able to use these tokens"));
-    setTone(*m_revokeTokens, u"danger"_s);
-    for (QWidget *tool :
-         {static_cast<QWidget *>(m_tokens), static_cast<QWidget *>(m_revokeTokens)}) {
-        addTool(tool);
-        tool->hide();
-    }
-    connect(m_revokeTokens, &QPushButton::clicked, this, &SecondFactorDialog::revokeTokens);
 }
 
 void SecondFactorDialog::go(Step step, const QString &text)
@@ -141,7 +129,7 @@ void SecondFactorDialog::offerSetUp(const QString &before)
     const QString what =
         tr("When you sign in with your password, you will also need a code from an authenticator "
            "app on your phone, such as Aegis, Google Authenticator or 1Password. Enabling this "
-           "will end your other sessions.");
+           "will end your other sessions and revoke your API tokens.");
     go(Step::Password, before.isEmpty() ? what : before + u' ' + what);
 }
 
@@ -185,8 +173,7 @@ void SecondFactorDialog::confirm()
         if (!response)
             return refused(response.error());
         m_isSetUp = true;
-        offerRevocation(response->tokens);
-        showCodes(response->recoveryCodes);
+        showCodes(*response);
     });
 }
 
@@ -205,43 +192,6 @@ void SecondFactorDialog::showCodes(const client::RecoveryCodes &codes)
         row.use(SecretReveal::Use::Show);
     if (session().state() == Session::State::SecondFactorDue)
         buttons().button(QDialogButtonBox::Cancel)->setText(tr("Continue"));
-}
-
-void SecondFactorDialog::offerRevocation(const std::vector<api::ApiToken> &tokens)
-{
-    if (tokens.empty())
-        return;
-    QStringList names;
-    for (const api::ApiToken &token : tokens)
-        names.append(tr("“%1”").arg(oneLine(token.name)));
-    m_tokens->setText(
-        tr("These API tokens still work without a code: %1. If there are any you do not recognise, "
-           "revoke them all. Programs that use them will need new tokens.")
-            .arg(names.join(u", "_s)));
-    m_tokens->show();
-    m_revokeTokens->show();
-}
-
-void SecondFactorDialog::revokeTokens()
-{
-    // Ask the server for the user's ID. The session only learns it once the sign-in completes, and
-    // the sign-in may be waiting for this dialog.
-    session().apis().users.me(call(), [this](const auto &response) {
-        if (!response)
-            return showProblem(problemText(response.error()));
-        revokeTokensOf(response->id);
-    });
-}
-
-void SecondFactorDialog::revokeTokensOf(const QUuid &userId)
-{
-    session().apis().users.revokeTokens(userId, call(), [this](const auto &response) {
-        if (!response)
-            return showProblem(problemText(response.error()));
-        clearProblem();
-        m_revokeTokens->hide();
-        m_tokens->setText(tr("Your API tokens were revoked."));
-    });
 }
 
 void SecondFactorDialog::disable()

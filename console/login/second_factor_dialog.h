@@ -47,11 +47,6 @@ private:
     void begin(const core::SecretBytes &password);
     void confirm();
     void showCodes(const client::RecoveryCodes &codes);
-    /// Offers to revoke the user's API tokens, because they work without a code and someone else
-    /// may have created one.
-    void offerRevocation(const std::vector<api::ApiToken> &tokens);
-    void revokeTokens();
-    void revokeTokensOf(const QUuid &userId);
     void disable();
     /// Handles the server's request for a code, which may name the page where a security key can
     /// generate one.
@@ -65,8 +60,6 @@ private:
     PasswordField *m_password;
     CodeField *m_code;
     SecurityKeyOffer *m_securityKey;
-    QLabel *m_tokens;
-    QPushButton *m_revokeTokens;
     bool m_hasSecurityKeys = false;
     bool m_isRequired;
     bool m_isSetUp = false;

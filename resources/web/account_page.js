@@ -97,7 +97,7 @@ export function accountPage() {
     !hasPassword && h('p', {class: 'hint'}, 'Your identity provider manages your password and second factor.'),
     buttons(button('Sign out', () => run(signOut)),
       hasPassword && button('Change password…', act(async () => await changePassword() &&
-        'Password changed. Your other sessions have been signed out. Any API tokens you have are still valid.')),
+        'Password changed. Your other sessions have been signed out, and your API tokens revoked.')),
       button('Keyboard shortcuts', showShortcuts, {class: 'with-desktop'}))), factorCard, sessionCard);
   return {title: 'Your account', content: [page], refresh};
 }

@@ -6,7 +6,6 @@ import {Slip, field, form, messageOf, verbatim} from './forms.js';
 import {showGate} from './gate.js';
 import {provePassword} from './second_factor.js';
 import {accountInput, passwordInput} from './sign_in.js';
-import {counted} from './words.js';
 
 /**
  * @typedef {object} Newcomer
@@ -24,10 +23,9 @@ const wayOut = (signOut, cancel) => signOut ? button('Sign out', signOut) : butt
 /**
  * @param {string} path
  * @param {object} body
- * @param {string} [prefer]
  */
-function post(path, body, prefer) {
-  return call(path, {method: 'POST', body, prefer}).catch((error) => {
+function post(path, body) {
+  return call(path, {method: 'POST', body}).catch((error) => {
     // The session has ended, so reload the page to start over at the sign-in.
     if (isProblem(error, 'unauthenticated')) location.reload();
     throw error;
@@ -57,14 +55,14 @@ export function choosePassword({user, password, signOut}) {
   const wanted = newPasswordFields();
   return new Promise((resolve) => showGate('Choose your password',
     h('p', {}, signOut ? 'Your password was set by someone else. Replace it with one that only you know.'
-      : 'Changing your password will sign you out of your other sessions.'),
+      : 'Changing your password will sign you out of your other sessions and revoke your API tokens.'),
     form({
       fields: [accountInput(user.email), !password && field('Current password', current), ...wanted.fields],
       submit: 'Change password',
       others: [wayOut(signOut, () => resolve(''))],
       action: async () => {
         const chosen = wanted.read();
-        await post('auth/password', {current_password: password || current.value, new_password: chosen}, 'strong-password');
+        await post('auth/password', {current_password: password || current.value, new_password: chosen});
         // Changing the password ended all sessions, so sign in again. If that fails, the regular sign-in follows and shows why.
         const done = () => resolve(chosen);
         await provePassword('auth/browser-login', {email: user.email, password: chosen}, {done, back: done}).catch(done);
@@ -82,15 +80,13 @@ function qrCode(rows) {
   return canvas;
 }
 
-/** @param {{recovery_codes: string[], api_tokens?: unknown[]}} enabled */
-function showRecoveryCodes({recovery_codes: codes, api_tokens: tokens = []}) {
+/** @param {{recovery_codes: string[]}} enabled */
+function showRecoveryCodes({recovery_codes: codes}) {
   const statusLine = h('p', {class: 'hint', role: 'status'});
   const copyAll = () => copy(codes.join('\n')).then(() => setText(statusLine, 'Copied.'), (error) => setText(statusLine, messageOf(error)));
   return new Promise((resolve) => showGate('Save your recovery codes',
     h('p', {}, 'Use these codes if you lose your phone. Each code works only once. They will not be shown again.'),
     h('ul', {class: 'codes'}, ...codes.map((code) => h('li', {}, code))),
-    tokens.length > 0 && h('p', {class: 'note plain'}, `Your account has ${counted(tokens.length, 'API token')}. Tokens work ` +
-      'without a code. If you do not recognise all of them, revoke them in the console.'),
     form({fields: [statusLine], submit: 'Continue', others: [button('Copy codes', copyAll)], action: () => resolve(undefined)})));
 }
 
@@ -104,6 +100,7 @@ export async function setUpSecondFactor({user, password, signOut}) {
   /** @type {{secret: string, url: string, qr_code?: string[]} | undefined} */
   const key = await new Promise((resolve) => showGate(title,
     h('p', {}, signOut && 'This server requires a second factor. ', 'You need an authenticator app, such as Aegis, Google Authenticator or 1Password.'),
+    h('p', {}, 'Enabling a second factor will sign you out of your other sessions and revoke your API tokens.'),
     form({
       fields: [accountInput(user.email), !password && field('Password', typed)],
       submit: 'Continue',

@@ -42,7 +42,7 @@ export async function acceptInvitation() {
       async action() {
         const password = wanted.read();
         try {
-          await call('invitations/accept', {method: 'POST', body: {token, password}, prefer: 'strong-password'});
+          await call('invitations/accept', {method: 'POST', body: {token, password}});
         } catch (error) {
           if (!isProblem(error, 'not_found')) throw error;
           offerSignIn('This invitation cannot be used', error);

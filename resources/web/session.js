@@ -57,8 +57,7 @@ function faultNote(text) {
   return text && h('p', {class: 'note bad', role: 'alert'}, text);
 }
 
-const changedNote = () =>
-  h('p', {class: 'note good'}, 'Password changed. Sign in with your new password. Any API tokens you have are still valid.');
+const changedNote = () => h('p', {class: 'note good'}, 'Password changed. Sign in with your new password.');
 
 /**
  * Walks the user through all remaining steps until they have a usable session.
@@ -132,6 +131,14 @@ export async function changePassword() {
 
 export const addSecondFactor = () => setUpSecondFactor({user: me(), password: ''}).finally(closeGate);
 
+/** Shows the server's warnings about the account, such as suspended roles, and waits until the user has read them. */
+async function showAccountWarnings() {
+  const {warnings = []} = await findSession() ?? {};
+  if (warnings.length === 0) return;
+  await new Promise((resolve) => showGate('There is a problem with your account', ...warnings.map(faultNote),
+    form({submit: 'Continue', action: () => resolve(undefined)})));
+}
+
 /**
  * Completes a login if the browser has just returned from the identity provider.
  * @returns {Promise<string>} Why it failed, or an empty string.
@@ -144,7 +151,7 @@ async function finishProviderLogin() {
   try {
     if (proof && isProof) await call('auth/oidc/fresh-login', {method: 'POST', body: proof});
     // Skip this if another tab has already signed in. A second session would only replace the first in the cookie.
-    else if (proof && !await findSession()) await signInWithCode(proof);
+    else if (proof && !await findSession()) await signInWithCode(proof).then(showAccountWarnings);
   } catch (error) {
     reason = messageOf(error);
   }

@@ -53,6 +53,7 @@ interface User {
   must_change_password: boolean;
   must_set_up_second_factor: boolean;
   password_login: boolean;
+  warnings?: string[];
 }
 
 interface LoginMethods {

@@ -57,7 +57,7 @@ void addIdentityRoutes(handlers::Routes &routes, const ServiceSet &set)
     addSecurityKeyRoutes(routes, set.securityKeys);
     addOidcLoginRoutes(routes, set.oidcLogin, set.oidcSessions, set.loginOffer);
     addOidcLogoutRoutes(routes, set.oidcLogin, set.oidcLogout, set.loginOffer);
-    addUserRoutes(routes, set.userAdmin, set.userDetailsAdmin, set.removalAdvice);
+    addUserRoutes(routes, set.userAdmin, set.userDetailsAdmin, set.identities, set.removalAdvice);
     addInvitationRoutes(routes, set.invitationAdmin, set.invitationLinks);
     addUserIdentityRoutes(routes, set.identities, set.removalAdvice);
     addTokenRoutes(routes, set.tokenAdmin);
@@ -114,7 +114,7 @@ void addApiRoutes(handlers::Routes &routes, ServiceSet &set)
         addMetricsRoute(routes, set.metricsText, true);
     addOpenApiRoute(routes);
     addAuditRoutes(routes, set.auditQuery, set.unitOfWork, set.authentication);
-    addReportRoutes(routes, set.unitOfWork, set.config.passwordLoginOnlyFor);
+    addReportRoutes(routes, set.unitOfWork, set.passwordLogins);
     addEventRoutes(routes, set.listenerParts, set.listeners);
     addIdentityRoutes(routes, set);
     addRequestRoutes(routes, set);

@@ -100,7 +100,7 @@ services::AccountRules accountRulesFrom(const config::ServerConfig &config)
 {
     return {.createsUsers = config.providerLogin.createsUsers,
             .linksVerifiedEmail = config.providerLogin.linksVerifiedEmail,
-            .emergencyUsers = config.passwordLoginOnlyFor.value_or(QStringList()),
+            .emergencyUsers = config.emergencyUsers,
             .endRequests = services::endRequestsOfDisabled};
 }
 
@@ -129,7 +129,7 @@ ServiceSet::ServiceSet(const Foundation &base, services::FingerprintKey fingerpr
       metricsText(base.metricsText), fingerprints(std::move(fingerprintKey)),
       jwt(jwtFrom(config)), loginOffer{.providerName = config.providerLogin.name,
                                        .publicUrl = config.publicUrl,
-                                       .hasPasswords = !config.passwordLoginOnlyFor,
+                                       .hasPasswords = config.hasPasswordLogin,
                                        .cookie = sessionCookieFrom(config)},
       secondFactorCheck(unitOfWork, kms, fingerprints, clock, securityKeyPageOf(config)),
       secondFactors({.unitOfWork = unitOfWork,

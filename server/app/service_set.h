@@ -135,8 +135,16 @@ struct ServiceSet
     crypto::Jwt jwt;
     handlers::LoginOffer loginOffer;
     services::FailedAttempts failedAttempts{unitOfWork, fingerprints};
-    services::Authentication authentication{unitOfWork, jwt, clock, failedAttempts,
-                                            config.requiresSecondFactor};
+    domain::PasswordLogins passwordLogins{.isOn = config.hasPasswordLogin,
+                                          .hasProvider =
+                                              !config.providerLogin.client.issuer.isEmpty(),
+                                          .emergencyUsers = config.emergencyUsers};
+    services::Authentication authentication{unitOfWork,
+                                            jwt,
+                                            clock,
+                                            failedAttempts,
+                                            {.requiresSecondFactor = config.requiresSecondFactor,
+                                             .hasProvider = passwordLogins.hasProvider}};
     services::LoginThrottle throttle{unitOfWork, config.loginsPerMinute};
     services::LoginGuard loginGuard{fingerprints, config.loginFailureLimit};
     services::SecondFactorCheck secondFactorCheck;
@@ -146,7 +154,7 @@ struct ServiceSet
                                          .throttle = throttle,
                                          .guard = loginGuard,
                                          .secondFactors = secondFactorCheck,
-                                         .onlyFor = config.passwordLoginOnlyFor}};
+                                         .logins = passwordLogins}};
     services::SecondFactorAdmin secondFactors;
     services::SecurityKeys securityKeys;
     services::SessionService sessions{unitOfWork, jwt, clock, config.tokenLifetime};

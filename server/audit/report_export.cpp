@@ -1,5 +1,6 @@
 #include "server/audit/report_export.h"
 
+#include "server/identity/oidc/id_token_rules.h"
 #include "server/identity/roles/access_sentences.h"
 #include "server/identity/roles/holding_repository.h"
 #include "server/platform/common/not_found.h"
@@ -55,33 +56,27 @@ void showEffect(api::AccessReportRow &grant)
     grant.permissions.removeIf([](const QString &key) { return !model::hasEffectInScope(key); });
 }
 
-QStringList accountWarnings(Transaction &tx, const std::optional<QStringList> &passwordUsers)
+QStringList accountWarnings(Transaction &tx)
 {
-    const auto accounts = storage::reports::doubtfulAccounts(tx, passwordUsers);
+    const auto accounts = storage::reports::doubtfulAccounts(tx);
     QStringList warnings;
-    if (!accounts.withPassword.isEmpty())
+    if (!accounts.withTooManyGroups.isEmpty())
         warnings.append(
-            u"These accounts have both a password and roles from groups: %1. Password logins "
-            u"bypass the identity provider, so the roles can outlast the group membership. Set "
-            u"SB_PASSWORD_LOGIN=false, and don't grant roles through groups to anyone in "
-            u"SB_PASSWORD_LOGIN_USERS."_s.arg(domain::someNamesText(accounts.withPassword)));
+            u"These accounts are in too many groups to fit in the identity provider's token, so "
+            u"their roles from groups are suspended, except for groups reported by SCIM: %1. To "
+            u"restore them, %2, then have these people log in again."_s.arg(
+                domain::someNamesText(accounts.withTooManyGroups), domain::tooManyGroupsFix));
     if (!accounts.deactivated.isEmpty())
         warnings.append(
             u"These accounts are enabled even though the identity provider has deactivated them: "
             u"%1. They cannot log in through the provider, but their passwords and API tokens "
-            u"still work. Disable them here, or reactivate them in the provider."_s.arg(
+            u"may still work. Disable them here, or reactivate them in the provider."_s.arg(
                 domain::someNamesText(accounts.deactivated)));
     if (!accounts.regaining.isEmpty())
         warnings.append(
             u"These accounts will regain a role through a group, even though the role was removed "
             u"or set to expire: %1. Unless they leave the group, this will happen the next time "
             u"they log in, or sooner."_s.arg(domain::someNamesText(accounts.regaining)));
-    if (!accounts.withToken.isEmpty())
-        warnings.append(
-            u"These accounts have both an API token and roles from groups: %1. Without SCIM, a "
-            u"token keeps the roles from a former group until the person's next login. Use SCIM, "
-            u"or revoke a person's tokens when they leave a group."_s.arg(
-                domain::someNamesText(accounts.withToken)));
     if (!accounts.unconfirmed.isEmpty())
         warnings.append(
             u"These accounts no longer receive roles from their former groups because the identity "
@@ -204,7 +199,7 @@ Result<AccessReportPage> ReportExport::access(const domain::CallContext &call,
         const auto leftOut =
             projectId ? domain::scopesOutsideProject(storage::coverage::readRules(tx), *projectId)
                       : std::vector<api::Scope>();
-        auto rows = storage::reports::grants(tx, leftOut, m_passwordUsers, page);
+        auto rows = storage::reports::grants(tx, leftOut, m_passwordLogins, page);
         for (api::AccessReportRow &grant : rows.items)
             showEffect(grant);
         const QString note = archiveNoteOf(
@@ -220,15 +215,14 @@ Result<AccessReportPage> ReportExport::access(const domain::CallContext &call,
                                           domain::grantPlaceText(given.scope, given.project));
             found.report.groups.append(u"%1 %2"_s.arg(sentence, given.workflowText).trimmed());
         }
-        found.report.warnings = accountWarnings(tx, m_passwordUsers);
+        found.report.warnings = accountWarnings(tx);
         return found;
     });
 }
 
 api::Report<api::AccessReportRow> ReportExport::accessWarnings() const
 {
-    return {.warnings = m_unitOfWork.readOnce(
-                [&](Transaction &tx) { return accountWarnings(tx, m_passwordUsers); })};
+    return {.warnings = m_unitOfWork.readOnce(accountWarnings)};
 }
 
 Result<RequestsReportPage> ReportExport::requests(const domain::CallContext &call,

@@ -29,9 +29,8 @@ struct KnownValuesPage
 class ReportExport
 {
 public:
-    /// If `passwordUsers` is set, only those email addresses may log in with a password.
-    ReportExport(const UnitOfWork &unitOfWork, std::optional<QStringList> passwordUsers)
-        : m_unitOfWork(unitOfWork), m_passwordUsers(std::move(passwordUsers))
+    ReportExport(const UnitOfWork &unitOfWork, domain::PasswordLogins passwordLogins)
+        : m_unitOfWork(unitOfWork), m_passwordLogins(std::move(passwordLogins))
     {}
 
     [[nodiscard]] core::Result<AccessReportPage> access(const domain::CallContext &call,
@@ -53,7 +52,7 @@ private:
                                            bool isNewExport) const;
 
     const UnitOfWork &m_unitOfWork;
-    std::optional<QStringList> m_passwordUsers;
+    domain::PasswordLogins m_passwordLogins;
 };
 
 } // namespace sb::services

@@ -13,11 +13,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Whether user `h` has grant `g` through a group, but can bypass the identity provider by logging
-/// in with a password.
-const QString passwordKeepsRole = uR"(
-    g.from_group AND h.enabled AND h.password_hash IS NOT NULL AND coalesce(jsonb_exists(:password_users::jsonb, h.email), true))"_s;
-
 QString scopesJson(const std::vector<api::Scope> &scopes)
 {
     QStringList objects;
@@ -28,9 +23,10 @@ QString scopesJson(const std::vector<api::Scope> &scopes)
 
 } // namespace
 
-domain::KeyPage<api::AccessReportRow>
-reports::grants(Transaction &tx, const std::vector<api::Scope> &leftOut,
-                const std::optional<QStringList> &passwordUsers, const domain::KeyPageRequest &page)
+domain::KeyPage<api::AccessReportRow> reports::grants(Transaction &tx,
+                                                      const std::vector<api::Scope> &leftOut,
+                                                      const domain::PasswordLogins &passwordLogins,
+                                                      const domain::KeyPageRequest &page)
 {
     static const QString listGrants = uR"(
         SELECT e.email, e.display_name AS name, e.kind, e.enabled, e.second_factor, e.role_id, r.name AS role, r.permissions,
@@ -49,8 +45,10 @@ reports::grants(Transaction &tx, const std::vector<api::Scope> &leftOut,
                (SELECT count(*) FROM api_tokens t WHERE t.user_id = e.user_id AND t.trust_id IS NULL AND t.revoked_at IS NULL AND t.expires_at > now()) AS tokens,
                (SELECT count(*) FROM user_trusts t WHERE t.user_id = e.user_id) AS trusts, e.id
         FROM (SELECT g.*, g.granted_by AS actor, h.email, h.display_name, h.kind, h.enabled, h.second_factor, h.last_login_at,
-                     )"_s + passwordKeepsRole +
-                                      uR"( AS password_keeps_role
+                     g.from_group AND h.enabled AND h.password_hash IS NOT NULL
+                     AND (jsonb_exists(:emergency_users::jsonb, h.email)
+                          OR :has_passwords::boolean AND NOT (:has_provider::boolean AND EXISTS (
+                              SELECT FROM user_identities i WHERE i.user_id = h.id))) AS password_keeps_role
               FROM grant_sources g JOIN users h ON h.id = g.user_id
               WHERE g.scope NOT IN (SELECT jsonb_array_elements(:left_out::jsonb))
                 AND (:email::text IS NULL OR (h.email >= :email AND (h.email, g.id) > (:email, ?::uuid)))
@@ -63,11 +61,14 @@ reports::grants(Transaction &tx, const std::vector<api::Scope> &leftOut,
     tx.planForTheseValues();
     const auto email = page.after ? std::optional(page.after->at(0)) : std::nullopt;
     const auto id = page.after ? std::optional(page.after->at(1)) : std::nullopt;
-    const auto rows = tx.query(listGrants, {{"password_users", jsonText(passwordUsers)},
-                                            {"left_out", scopesJson(leftOut)},
-                                            {"email", email},
-                                            id,
-                                            page.limit + 1});
+    const auto rows =
+        tx.query(listGrants, {{"emergency_users", jsonText(passwordLogins.emergencyUsers)},
+                              {"has_passwords", passwordLogins.isOn},
+                              {"has_provider", passwordLogins.hasProvider},
+                              {"left_out", scopesJson(leftOut)},
+                              {"email", email},
+                              id,
+                              page.limit + 1});
     QSet<QUuid> roleIds;
     for (const Row &row : rows)
         roleIds.insert(row.uuid("role_id"_L1));
@@ -109,36 +110,28 @@ std::vector<ReportedGroupRole> reports::groupRoles(Transaction &tx,
     return all;
 }
 
-DoubtfulAccounts reports::doubtfulAccounts(Transaction &tx,
-                                           const std::optional<QStringList> &passwordUsers)
+DoubtfulAccounts reports::doubtfulAccounts(Transaction &tx)
 {
     static const QString findAccounts = uR"(
-        SELECT (SELECT jsonb_agg(DISTINCT h.email ORDER BY h.email) FROM grant_sources g JOIN users h ON h.id = g.user_id
-                WHERE %1) AS with_password,
+        SELECT (SELECT jsonb_agg(DISTINCT h.email ORDER BY h.email) FROM users_with_too_many_groups t JOIN users h ON h.id = t.user_id
+                WHERE h.enabled) AS with_too_many_groups,
                (SELECT jsonb_agg(h.email ORDER BY h.email) FROM scim_users s JOIN users h ON h.id = s.user_id
                 WHERE h.enabled AND NOT s.active AND EXISTS (SELECT FROM scim_tokens WHERE revoked_at IS NULL)) AS deactivated,
                (SELECT jsonb_agg(DISTINCT h.email ORDER BY h.email)
                 FROM user_groups i JOIN group_roles r USING (group_name) JOIN users h ON h.id = i.user_id
                 WHERE h.enabled AND NOT EXISTS (SELECT FROM grant_sources g WHERE g.user_id = h.id AND g.role_id = r.role_id
                                                 AND g.scope = r.scope AND g.ends_at IS NULL)) AS regaining,
-               (SELECT jsonb_agg(h.email ORDER BY h.email) FROM users h
-                WHERE h.enabled AND h.id IN (SELECT user_id FROM api_tokens WHERE revoked_at IS NULL AND expires_at > now())
-                  AND EXISTS (SELECT FROM user_roles g WHERE g.user_id = h.id AND g.from_group)
-                  AND NOT EXISTS (SELECT FROM scim_users s, scim_tokens t WHERE s.user_id = h.id AND t.revoked_at IS NULL)) AS with_token,
                (SELECT jsonb_agg(DISTINCT h.email ORDER BY h.email)
                 FROM scim_members m JOIN scim_users s ON s.id = m.scim_user_id JOIN users h ON h.id = s.user_id
                 JOIN scim_groups g ON g.id = m.group_id
                 WHERE m.is_suspended AND s.active AND h.enabled AND EXISTS (SELECT FROM scim_tokens WHERE revoked_at IS NULL)
                   AND coalesce(g.external_id, g.display_name) IN (SELECT group_name FROM group_roles)
-                  AND NOT EXISTS (SELECT FROM user_identities i WHERE i.user_id = h.id AND i.groups <> '[]')) AS unconfirmed)"_s
-                                            .arg(passwordKeepsRole);
+                  AND NOT EXISTS (SELECT FROM user_identities i WHERE i.user_id = h.id AND i.groups <> '[]')) AS unconfirmed)"_s;
 
-    const Row row =
-        tx.queryRow(findAccounts, {{"password_users", jsonText(passwordUsers)}}).value();
-    return {.withPassword = row.textList("with_password"_L1),
+    const Row row = tx.queryRow(findAccounts).value();
+    return {.withTooManyGroups = row.textList("with_too_many_groups"_L1),
             .deactivated = row.textList("deactivated"_L1),
             .regaining = row.textList("regaining"_L1),
-            .withToken = row.textList("with_token"_L1),
             .unconfirmed = row.textList("unconfirmed"_L1)};
 }
 

@@ -2,6 +2,7 @@
 // index.
 #pragma once
 
+#include "server/identity/login/password_rules.h"
 #include "server/platform/common/key_page.h"
 #include "server/platform/common/page.h"
 #include "server/platform/database/transaction.h"
@@ -40,36 +41,30 @@ struct ReportedGroupRole
 /// says.
 struct DoubtfulAccounts
 {
-    /// Accounts that have a role only through a group, and can log in with a password.
-    QStringList withPassword = {};
+    /// Accounts that may be missing a role, because their groups didn't fit in the token.
+    QStringList withTooManyGroups = {};
     /// Accounts that SCIM has deactivated, but that were enabled while there was no SCIM token.
     QStringList deactivated = {};
     /// Accounts that lack a role that one of their groups gives them. Servers up to version 0.6.0
     /// caused this when a direct grant was removed.
     QStringList regaining = {};
-    /// Accounts that have an API token and a role only through a group, and that SCIM doesn't
-    /// manage.
-    QStringList withToken = {};
     /// Accounts with a suspended group membership that would otherwise give them a role. No login
     /// has reported their groups since the suspension.
     QStringList unconfirmed = {};
 };
 
-/// In the following functions, if `passwordUsers` is set, only those email addresses may log in
-/// with a password.
 namespace reports {
 
 /// Lists the grants that are currently in effect, sorted by email address and ID. Omits grants
 /// whose scope is in `leftOut`.
 [[nodiscard]] domain::KeyPage<api::AccessReportRow>
 grants(Transaction &tx, const std::vector<api::Scope> &leftOut,
-       const std::optional<QStringList> &passwordUsers, const domain::KeyPageRequest &page);
+       const domain::PasswordLogins &passwordLogins, const domain::KeyPageRequest &page);
 /// Lists the roles given to groups, sorted by group and role. Omits those whose scope is in
 /// `leftOut`.
 [[nodiscard]] std::vector<ReportedGroupRole> groupRoles(Transaction &tx,
                                                         const std::vector<api::Scope> &leftOut);
-[[nodiscard]] DoubtfulAccounts doubtfulAccounts(Transaction &tx,
-                                                const std::optional<QStringList> &passwordUsers);
+[[nodiscard]] DoubtfulAccounts doubtfulAccounts(Transaction &tx);
 /// Newest first.
 [[nodiscard]] domain::Page<api::RequestReportRow>
 requests(Transaction &tx, const ReportFilter &filter, const domain::PageRequest &page);

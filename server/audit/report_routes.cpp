@@ -51,9 +51,9 @@ Response respondWithReport(const Request &request, const Wanted &wanted, const L
 } // namespace
 
 void addReportRoutes(Routes &routes, const services::UnitOfWork &unitOfWork,
-                     const std::optional<QStringList> &passwordUsers)
+                     const domain::PasswordLogins &passwordLogins)
 {
-    const services::ReportExport reports(unitOfWork, passwordUsers);
+    const services::ReportExport reports(unitOfWork, passwordLogins);
 
     routes.get(paths::accessReport,
                {.permission = permissions::auditRead,

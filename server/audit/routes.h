@@ -1,8 +1,8 @@
 #pragma once
 
-#include <optional>
-
-#include <QStringList>
+namespace sb::domain {
+struct PasswordLogins;
+} // namespace sb::domain
 
 namespace sb::services {
 class AuditQuery;
@@ -17,8 +17,7 @@ class Routes;
 void addAuditRoutes(Routes &routes, const services::AuditQuery &query,
                     const services::UnitOfWork &unitOfWork,
                     const services::Authentication &authentication);
-/// If `passwordUsers` is set, only those email addresses may log in with a password.
 void addReportRoutes(Routes &routes, const services::UnitOfWork &unitOfWork,
-                     const std::optional<QStringList> &passwordUsers);
+                     const domain::PasswordLogins &passwordLogins);
 
 } // namespace sb::handlers

@@ -238,7 +238,7 @@ Result<void> Trial::readPassword()
         m_password = passwordFromStdin();
         return checkTrialPassword(m_password, m_line.email);
     }
-    print(u"Choose a password of at least 12 characters for %1."_s.arg(m_line.email));
+    print(u"Choose a hard-to-guess password of at least 12 characters for %1."_s.arg(m_line.email));
     for (int question = 1;; ++question) {
         auto typed = process::promptTwice(u"New password"_s, u"--password-stdin"_s);
         if (typed)

@@ -356,8 +356,7 @@ EnvironmentReading readSettings(SettingSource &settings)
     readIdentity(settings, reading.config);
     reading.config.providerLogin =
         readProviderLoginSettings(settings, !reading.config.publicUrl.isEmpty());
-    reading.config.passwordLoginOnlyFor =
-        readPasswordLogin(settings, !reading.config.providerLogin.client.issuer.isEmpty());
+    readPasswordLogin(settings, reading.config);
     readWork(settings, reading.config);
     readGitops(settings, reading.config);
     readNotifications(settings, reading.config.notifications);

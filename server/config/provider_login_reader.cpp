@@ -91,34 +91,29 @@ ProviderLoginSettings readProviderLoginSettings(SettingSource &settings, bool ha
     return login;
 }
 
-std::optional<QStringList> readPasswordLogin(SettingSource &settings, bool hasProvider)
+void readPasswordLogin(SettingSource &settings, ServerConfig &config)
 {
     const QString usersName = u"SB_PASSWORD_LOGIN_USERS"_s;
-    const bool isForAll = settings.flag(u"SB_PASSWORD_LOGIN"_s, true);
-    QStringList users;
+    config.hasPasswordLogin = settings.flag(u"SB_PASSWORD_LOGIN"_s, true);
     const QStringList entries = settings.text(u"SB_PASSWORD_LOGIN_USERS"_s)
                                     .value_or(QString())
                                     .split(u',', Qt::SkipEmptyParts);
     for (const QString &entry : entries) {
         if (const auto email = domain::checkExistingEmail(entry, {}))
-            users.append(*email);
+            config.emergencyUsers.append(*email);
         else
             settings.addProblem(usersName, u"must be a comma-separated list of email addresses"_s);
     }
-    if (isForAll) {
-        if (!users.isEmpty())
-            settings.addProblem(usersName, u"has no effect unless SB_PASSWORD_LOGIN is false"_s);
-        return std::nullopt;
-    }
-    if (!hasProvider)
+    if (config.hasPasswordLogin)
+        return;
+    if (config.providerLogin.client.issuer.isEmpty())
         settings.addProblem(
             u"SB_PASSWORD_LOGIN"_s,
             u"must be true unless SB_OIDC_ISSUER is set. Otherwise, no one can log in"_s);
-    if (users.isEmpty())
+    if (config.emergencyUsers.isEmpty())
         settings.addProblem(
             usersName,
             u"must list at least one emergency account, in case the identity provider fails"_s);
-    return users;
 }
 
 } // namespace sb::config

@@ -10,9 +10,7 @@ namespace sb::config {
 [[nodiscard]] ProviderLoginSettings readProviderLoginSettings(process::SettingSource &settings,
                                                               bool hasPublicUrl);
 
-/// Reads who may log in with a password (SB_PASSWORD_LOGIN). Returns std::nullopt if everyone may.
-/// `hasProvider` is whether there is another way to log in.
-[[nodiscard]] std::optional<QStringList> readPasswordLogin(process::SettingSource &settings,
-                                                           bool hasProvider);
+/// Reads who may log in with a password. `config.providerLogin` must already be set.
+void readPasswordLogin(process::SettingSource &settings, ServerConfig &config);
 
 } // namespace sb::config

@@ -180,8 +180,10 @@ struct ServerConfig
     /// Tokens signed with this secret stay valid during secret rotation.
     core::SecretBytes jwtSecretPrevious = {};
     std::chrono::seconds tokenLifetime{8 * 3600};
-    /// Normalized email addresses that may log in with a password, or std::nullopt if everyone may.
-    std::optional<QStringList> passwordLoginOnlyFor = {};
+    /// If false, only `emergencyUsers` may log in with a password.
+    bool hasPasswordLogin = true;
+    /// Normalized email addresses that may always log in with a password.
+    QStringList emergencyUsers = {};
     /// Everybody who logs in with a password needs a second factor.
     bool requiresSecondFactor = false;
     /// How recent a login must be for administrative actions. 0 means that any login will do.

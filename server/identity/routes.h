@@ -63,6 +63,7 @@ void addGroupRoleRoutes(Routes &routes, const services::GroupRoleAdmin &roles,
                         const services::RemovalAdvice &advice);
 void addUserRoutes(Routes &routes, const services::UserAdmin &users,
                    const services::UserDetailsAdmin &details,
+                   const services::IdentityAdmin &identities,
                    const services::RemovalAdvice &advice);
 void addInvitationRoutes(Routes &routes, const services::InvitationAdmin &invitations,
                          const services::InvitationLinks &links);

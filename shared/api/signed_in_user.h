@@ -43,6 +43,8 @@ struct SignedInUser
     std::optional<core::Timestamp> sessionExpiresAt = {};
     /// The caller logged in with a password, and can prove their identity again with it.
     bool hasPasswordLogin = false;
+    /// Sentences to show after a login, such as why roles are suspended.
+    QStringList warnings = {};
 
     bool operator==(const SignedInUser &) const = default;
 
@@ -67,7 +69,8 @@ struct SignedInUser
             field("session_expires_at", &SignedInUser::sessionExpiresAt)
                 .readableIfSet()
                 .writtenAs(codec::TimeFormat::Ts),
-            field("password_login", &SignedInUser::hasPasswordLogin).readable()};
+            field("password_login", &SignedInUser::hasPasswordLogin).readable(),
+            field("warnings", &SignedInUser::warnings).readableIfSet()};
     }
 };
 

@@ -23,20 +23,6 @@ const QStringList &claimsOfPipelines()
     return names;
 }
 
-bool isOpenToOutsiders(const Trust &trust)
-{
-    // GitHub's hosted services and Enterprise Server are recognized by their issuer. Systems that
-    // imitate GitHub are recognized by their claims.
-    const bool isOfGithub = trust.issuer.startsWith("https://token.actions."_L1) ||
-                            trust.issuer.endsWith("/_services/token"_L1) ||
-                            trust.claims.contains("repository_id"_L1) ||
-                            trust.claims.contains("repository_owner_id"_L1) ||
-                            trust.claims["sub"_L1][0].toString().startsWith("repo:"_L1);
-    const QStringList events = trust.claims.value(eventClaim).toVariant().toStringList();
-    const bool namesEvents = !events.isEmpty() && events.filter(u"*"_s).isEmpty();
-    return isOfGithub && !trust.refusesOutsiders && !namesEvents;
-}
-
 core::Result<QJsonObject> claimsFrom(const QStringList &pairs)
 {
     QJsonObject claims;

@@ -20,8 +20,8 @@ struct Trust
     /// Limits what logins through this trust may do. A trust that is created without a list gets
     /// its account's permissions.
     std::optional<QStringList> permissions = {};
-    /// Rejects runs from GitHub events that outsiders can trigger, unless the trust names the event
-    /// (see `domain::refusalBy`). Set on all trusts except those created by version 0.4.0.
+    /// Always set by the server: every trust rejects runs from GitHub events that outsiders can
+    /// trigger, unless it names the event (see `domain::refusalBy`).
     bool refusesOutsiders = false;
     core::Timestamp createdAt = {};
     std::optional<core::Timestamp> lastUsedAt = {};
@@ -64,9 +64,6 @@ inline constexpr QLatin1StringView eventClaim{"event_name"};
 /// Returns the claims that identify a pipeline or its owner. A trust must require at least one of
 /// them.
 [[nodiscard]] const QStringList &claimsOfPipelines();
-/// True if this is a GitHub trust that accepts runs triggered by outsiders without explicitly
-/// opting in to them.
-[[nodiscard]] bool isOpenToOutsiders(const Trust &trust);
 
 /// Parses pairs such as `ref=refs/heads/main` into claims. A repeated name gets several values.
 /// Fails with a user-facing message if a pair has no name.

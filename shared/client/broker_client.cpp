@@ -249,8 +249,7 @@ void BrokerClient::logout(QObject *context, ResponseCallback<void> callback) con
 }
 
 void BrokerClient::changePassword(const core::SecretBytes &current, const core::SecretBytes &wanted,
-                                  ChosenBy chosenBy, QObject *context,
-                                  ResponseCallback<void> callback) const
+                                  QObject *context, ResponseCallback<void> callback) const
 {
     JsonWriter json;
     json.beginObject()
@@ -259,12 +258,8 @@ void BrokerClient::changePassword(const core::SecretBytes &current, const core::
         .key(u"new_password")
         .utf8(viewOf(wanted))
         .endObject();
-    HttpHeaders headers;
-    if (chosenBy == ChosenBy::Person)
-        headers.emplace_back("Prefer", "strong-password");
     send<void>({.method = "POST"_ba,
                 .path = contract::pathOf(routes::password),
-                .headers = std::move(headers),
                 .body = json.take(),
                 .timeout = passwordTimeout},
                context, std::move(callback), noContent);

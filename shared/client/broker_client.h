@@ -29,9 +29,6 @@ struct LoginSession
     QString email = {};
 };
 
-/// Who chose a password. The server rejects an easily guessed one only if a person chose it.
-enum class ChosenBy { Person, Script };
-
 struct JsonResponse
 {
     QJsonValue value = {};
@@ -144,7 +141,7 @@ public:
                ResponseCallback<void> callback) const;
     void logout(QObject *context, ResponseCallback<void> callback) const;
     void changePassword(const core::SecretBytes &current, const core::SecretBytes &wanted,
-                        ChosenBy chosenBy, QObject *context, ResponseCallback<void> callback) const;
+                        QObject *context, ResponseCallback<void> callback) const;
 
     /// Sends a GET that returns JSON. `path` is an output of contract::pathOf.
     void get(const QString &path, const Query &query, QObject *context,

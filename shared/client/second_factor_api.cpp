@@ -29,19 +29,17 @@ core::Result<NewSecondFactor> newSecondFactorFrom(const codec::JsonNode &node)
     return made;
 }
 
-core::Result<EnabledSecondFactor> enabledFrom(const codec::JsonNode &node)
+core::Result<RecoveryCodes> recoveryCodesFrom(const codec::JsonNode &node)
 {
     codec::ObjectReader reader(node, codec::Strictness::Lenient);
     const auto codes = reader.array(u"recovery_codes");
     reader.require(u"recovery_codes");
-    EnabledSecondFactor enabled;
-    // Servers up to version 0.2.0 don't list the tokens.
-    api::readValue(reader, u"api_tokens"_s, enabled.tokens);
     if (const auto read = reader.finish(); !read)
         return core::failure(read);
+    RecoveryCodes all;
     for (const codec::JsonNode &each : codes->elements())
-        enabled.recoveryCodes.push_back(each.toSecret());
-    return enabled;
+        all.push_back(each.toSecret());
+    return all;
 }
 
 core::Result<core::SecretBytes> addressFrom(const codec::JsonNode &node)
@@ -68,7 +66,7 @@ template <typename... Names> auto secretsTo(const char *route, Names... names)
 SecondFactorApi::SecondFactorApi(const BrokerClient &broker)
     : get(broker, callAt(routes::secondFactor)),
       begin(broker, secretsTo(routes::secondFactor, u"password"), newSecondFactorFrom),
-      confirm(broker, secretsTo(routes::secondFactorConfirm, u"code"), enabledFrom),
+      confirm(broker, secretsTo(routes::secondFactorConfirm, u"code"), recoveryCodesFrom),
       disable(broker, secretsTo(routes::secondFactorDisable, u"password", u"code")),
       addKey(broker, secretsTo(routes::securityKeys, u"password", u"code"), addressFrom),
       reset(broker, deletionAt(routes::userSecondFactor))

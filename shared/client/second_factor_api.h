@@ -18,13 +18,6 @@ struct NewSecondFactor
 
 using RecoveryCodes = std::vector<core::SecretBytes>;
 
-struct EnabledSecondFactor
-{
-    RecoveryCodes recoveryCodes = {};
-    /// The user's API tokens. They keep working without a second factor.
-    std::vector<api::ApiToken> tokens = {};
-};
-
 class SecondFactorApi
 {
 public:
@@ -36,7 +29,7 @@ public:
     /// called.
     const Method<NewSecondFactor, core::SecretBytes> begin;
     /// Enables the second factor, given the first code from the app.
-    const Method<EnabledSecondFactor, core::SecretBytes> confirm;
+    const Method<RecoveryCodes, core::SecretBytes> confirm;
     /// The arguments are the password and a code.
     const Method<void, core::SecretBytes, core::SecretBytes> disable;
     /// Takes the password and a code. Returns a single-use URL where the user can add a security

@@ -103,8 +103,7 @@ UserApi::UserApi(const BrokerClient &broker)
                               api::creationBody(token));
           },
           newTokenFrom),
-      revokeToken(broker, deletionAt(routes::userToken)),
-      revokeTokens(broker, deletionAt(routes::userTokens))
+      revokeToken(broker, deletionAt(routes::userToken))
 {}
 
 } // namespace sb::client

@@ -62,7 +62,6 @@ public:
     const Method<NewToken, QUuid, api::NewApiToken, KeyText> makeToken;
     const Method<void, QUuid, QUuid> revokeToken;
     /// Revokes all tokens of the user.
-    const Method<api::RevokedTokens, QUuid> revokeTokens;
 };
 
 } // namespace sb::client

@@ -147,12 +147,9 @@ void checkPassword(const QByteArray &input)
     const core::SecretBytes typed = secretOf(input);
     require(inForm(Composed, inForm(Decomposed, typed)).equals(inForm(Composed, typed)),
             "both forms of a password get one hash");
-    const auto passes = [&](domain::PasswordStrength strength) {
-        return domain::checkPassword(typed, QStringLiteral("ada@example.org"), {}, strength)
-            .has_value();
-    };
-    require(!passes(domain::PasswordStrength::Strong) || passes(domain::PasswordStrength::Any),
-            "a strong password also meets the basic rules");
+    require(!domain::checkPassword(typed, QStringLiteral("ada@example.org"), {}) ||
+                input.size() >= 12,
+            "a short password is refused");
 }
 
 void checkClientData(const QByteArray &input)

@@ -26,7 +26,7 @@ EXCUSES = [
     Excuse("SELECT 'a grant of the role', r.name, g.scope", "user_roles", "Renaming or forgetting a store looks for its name in all rules."),
     Excuse("SELECT DISTINCT provider_type, name FROM store_rules", "user_roles", "The list of stores looks once for the rules that name a store."),
     Excuse("SELECT e.email, e.display_name AS name, e.kind", "user_roles", "The report of all grants, with a filter."),
-    Excuse("AS with_password,", "user_roles, scim_members", "That report warns of accounts in the whole company."),
+    Excuse("AS with_too_many_groups,", "user_roles, scim_members", "That report warns of accounts in the whole company."),
     Excuse("count(*) AS group_size", "scim_members", "A total: the members of each group."),
     Excuse("SELECT held.*, r.name AS role FROM", ", ".join(ACCESS), "A dry run that removes something compares all grants, before and after."),
     Excuse("JOIN group_roles USING (group_name) WHERE true", "user_roles, scim_members", "A change of a group checks the whole company."),

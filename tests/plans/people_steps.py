@@ -28,7 +28,7 @@ def newcomer(stage):
     email = stage.name() + "@example.org"
     path, _ = stage.create("users", email=email, password=OTHER_PASSWORD)
     first = bearer(stage.api("POST auth/login", {"email": email, "password": OTHER_PASSWORD}, {})["token"])
-    stage.api("POST auth/password", {"current_password": OTHER_PASSWORD, "new_password": PASSWORD}, first, Prefer="strong-password")
+    stage.api("POST auth/password", {"current_password": OTHER_PASSWORD, "new_password": PASSWORD}, first)
     stage.api("POST auth/browser-login", {"email": email, "password": PASSWORD}, BROWSER)
     stage.api(f"DELETE {path}/sessions/{stage.api(f'GET {path}/sessions')[0]['id']}")
     own = bearer(stage.api("POST auth/login", {"email": email, "password": PASSWORD}, {})["token"])
@@ -87,7 +87,7 @@ def invitations(stage):
             stage.api("GET " + path)
             stage.api("GET invitations")
             stage.api("POST invitations/open", {"token": token}, {})
-            stage.api("POST invitations/accept", {"token": token, "password": PASSWORD}, {}, Prefer="strong-password")
+            stage.api("POST invitations/accept", {"token": token, "password": PASSWORD}, {})
     finally:
         stage.server.restart()
 

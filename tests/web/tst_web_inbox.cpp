@@ -552,6 +552,7 @@ private Q_SLOTS:
         person.press(u"Change password…"_s);
         person.press(u"Cancel"_s);
         person.press(u"Change password…"_s);
+        person.see(u"revoke your API tokens"_s);
         person.type(u"Current password"_s, QString::fromUtf8(BrokerFixture::password));
         person.type(u"New password"_s, u"password1234"_s);
         person.type(u"Confirm new password"_s, u"password1234"_s);
@@ -560,8 +561,8 @@ private Q_SLOTS:
         person.type(u"New password"_s, own);
         person.type(u"Confirm new password"_s, own);
         person.press(u"Change password"_s);
-        person.see(u"Password changed. Your other sessions have been signed out. Any API tokens "
-                   u"you have are still valid."_s);
+        person.see(u"Password changed. Your other sessions have been signed out, and your API "
+                   u"tokens revoked."_s);
 
         person.press(u"Set up second factor…"_s);
         person.type(u"Password"_s, own);
@@ -660,6 +661,23 @@ private Q_SLOTS:
         test::Visitor &admin = visit(u"admin"_s, u"/requests/"_s + id);
         admin.see(u"4 more users: 4 not removed."_s);
         admin.checkLayout(u"database-user"_s);
+    }
+
+    void providerSignInExplainsSuspendedRoles()
+    {
+        broker().sql(
+            "INSERT INTO group_roles (id, group_name, role_id, scope, created_by) SELECT "
+            "gen_random_uuid(), 'many', id, '{}', 'system' FROM roles WHERE name = 'auditor'");
+        m_fixture->provider.behave({.person = {{u"sub"_s, u"maya"_s},
+                                               {u"email"_s, u"maya@example.org"_s},
+                                               {u"hasgroups"_s, true}}});
+        test::Visitor &person = *m_person;
+        person.startAfresh();
+        person.open(m_fixture->publicUrl + u'/');
+        person.press(u"Sign in with Example Corp"_s);
+        person.see(u"You are in too many groups"_s);
+        person.press(u"Continue"_s);
+        person.see(u"Account"_s);
     }
 };
 

@@ -2,6 +2,7 @@
 
 #include "server/identity/invitations/invitation_repository.h"
 #include "server/identity/login/login_counter_repository.h"
+#include "server/identity/login/password_rules.h"
 #include "server/identity/users/user_repository.h"
 #include "server/platform/common/address_block.h"
 #include "server/platform/crypto/password_hash.h"
@@ -44,15 +45,14 @@ Result<api::OpenedInvitation> InvitationLinks::open(const domain::CallContext &c
 
 Result<void> InvitationLinks::accept(const domain::CallContext &call,
                                      const core::SecretBytes &token,
-                                     const core::SecretBytes &password,
-                                     domain::PasswordStrength strength) const
+                                     const core::SecretBytes &password) const
 {
     // Check the link first, so that nobody can make the server hash a password without a valid
     // link.
     const auto opened = open(call, token);
     if (!opened)
         return failure(opened);
-    if (auto fit = domain::checkPassword(password, opened->email, u"/password"_s, strength); !fit)
+    if (auto fit = domain::checkPassword(password, opened->email, u"/password"_s); !fit)
         return fit;
     const QString hash = crypto::hashPassword(password);
     const QString owner = userResource(opened->userId);

@@ -2,7 +2,6 @@
 // password.
 #pragma once
 
-#include "server/identity/login/password_rules.h"
 #include "server/platform/common/token_buckets.h"
 #include "server/platform/transactions/fingerprint_key.h"
 #include "server/platform/transactions/unit_of_work.h"
@@ -30,8 +29,7 @@ public:
     /// Slow, because it hashes the password.
     [[nodiscard]] core::Result<void> accept(const domain::CallContext &call,
                                             const core::SecretBytes &token,
-                                            const core::SecretBytes &password,
-                                            domain::PasswordStrength strength) const;
+                                            const core::SecretBytes &password) const;
 
 private:
     const UnitOfWork &m_unitOfWork;

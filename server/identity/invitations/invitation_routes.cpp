@@ -1,6 +1,5 @@
 #include "server/identity/invitations/invitation_admin.h"
 #include "server/identity/invitations/invitation_links.h"
-#include "server/identity/login/password_preference.h"
 #include "server/identity/routes.h"
 #include "server/platform/rest/routes.h"
 
@@ -56,8 +55,7 @@ void addInvitationRoutes(Routes &routes, const services::InvitationAdmin &invita
                     reader.require(u"token");
                     reader.require(u"password");
                     orRefuse(reader.finish());
-                    orRefuse(
-                        links.accept(request.call, *token, *password, requestedStrength(request)));
+                    orRefuse(links.accept(request.call, *token, *password));
                     return Response::noContent();
                 });
 }

@@ -47,21 +47,6 @@ domain::Page<api::ApiToken> api_tokens::listOf(Transaction &tx, const QUuid &use
         page.limit, &api::ApiToken::createdAt);
 }
 
-std::vector<api::ApiToken> api_tokens::listLive(Transaction &tx, const QUuid &userId, int limit)
-{
-    static const QString listTokens = selectToken + uR"(
-        WHERE user_id = ? AND expires_at > now()
-        ORDER BY created_at DESC, id
-        LIMIT ?)"_s;
-
-    std::vector<api::ApiToken> tokens;
-    const auto rows = tx.query(listTokens, {userId, limit});
-    tokens.reserve(rows.size());
-    for (const Row &row : rows)
-        tokens.push_back(objectFrom<api::ApiToken>(row));
-    return tokens;
-}
-
 bool api_tokens::revoke(Transaction &tx, const QUuid &id)
 {
     static const QString revokeToken =

@@ -7,7 +7,6 @@
 #include "shared/api/user.h"
 
 #include <optional>
-#include <vector>
 
 #include <QByteArray>
 #include <QUuid>
@@ -23,8 +22,6 @@ void insert(Transaction &tx, const api::ApiToken &token, const QByteArray &hash,
 /// Lists the user's tokens, oldest first. Includes expired tokens but no revoked ones.
 [[nodiscard]] domain::Page<api::ApiToken> listOf(Transaction &tx, const QUuid &userId,
                                                  const domain::PageRequest &page);
-/// Returns the user's tokens that still work, newest first.
-[[nodiscard]] std::vector<api::ApiToken> listLive(Transaction &tx, const QUuid &userId, int limit);
 /// Returns false if the token was already revoked.
 [[nodiscard]] bool revoke(Transaction &tx, const QUuid &id);
 /// Revokes all of the user's live tokens, and returns how many there were.

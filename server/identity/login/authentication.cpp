@@ -2,6 +2,7 @@
 
 #include "server/identity/login/api_token_repository.h"
 #include "server/platform/crypto/agent_secret.h"
+#include "shared/core/uuid_text.h"
 #include "shared/crypto/constant_time.h"
 
 namespace sb::services {
@@ -40,7 +41,7 @@ Result<domain::Caller> Authentication::session(const QUuid &sessionId, const QUu
 {
     return m_unitOfWork.readOnce([&](Transaction &tx) -> Result<domain::Caller> {
         auto identity = storage::callers::findBySession(tx, sessionId, userId);
-        if (identity && !m_requiresSecondFactor)
+        if (identity && !m_rules.requiresSecondFactor)
             identity->mustSetUpSecondFactor = false;
         return found(identity);
     });
@@ -77,11 +78,22 @@ Result<domain::Caller> Authentication::token(const domain::CallContext &call,
                                 {.action = u"auth.token"_s, .resource = u"auth:token"_s});
         return found(std::nullopt);
     }
-    const domain::Caller &identity = (*known)->identity;
+    auto identity = unlessOwnerIsAbsent((*known)->identity);
+    const QUuid tokenId = (*known)->identity.tokenId.value();
+    if (!identity) {
+        const QString resource = u"token:"_s + core::toText(tokenId);
+        m_failedAttempts.record(
+            call, resource,
+            {.action = u"auth.token"_s,
+             .resource = resource,
+             .metadata = {{u"error_kind"_s, u"no_recent_login"_s},
+                          {u"user_id"_s, core::toText((*known)->identity.id)}}});
+        return identity;
+    }
     if ((*known)->useIsDue) {
         const auto written =
             m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Unaudited<bool>> {
-                storage::api_tokens::rememberUse(tx, identity.tokenId.value());
+                storage::api_tokens::rememberUse(tx, tokenId);
                 return Unaudited<bool>{AuditExemption::LastSeen, true};
             });
         if (!written)
@@ -90,11 +102,22 @@ Result<domain::Caller> Authentication::token(const domain::CallContext &call,
     return identity;
 }
 
+Result<domain::Caller> Authentication::unlessOwnerIsAbsent(Result<domain::Caller> identity) const
+{
+    if (!identity || !identity->mayHaveLeft || !m_rules.hasProvider)
+        return identity;
+    return failure(ErrorCode::Unauthenticated,
+                   u"This API token is inactive because its owner has not logged in for 7 days. "
+                   u"One login reactivates it: sbctl login --sso. For unattended jobs, use a "
+                   u"service account instead."_s);
+}
+
 Result<domain::Caller> Authentication::renewed(const domain::Caller &identity) const
 {
     if (identity.tokenId)
         return m_unitOfWork.readOnce([&](Transaction &tx) {
-            return found(storage::callers::findByTokenId(tx, *identity.tokenId));
+            return unlessOwnerIsAbsent(
+                found(storage::callers::findByTokenId(tx, *identity.tokenId)));
         });
     if (!identity.sessionId)
         return found(std::nullopt);

@@ -8,18 +8,26 @@
 
 namespace sb::services {
 
+struct AuthenticationRules
+{
+    /// SB_SECOND_FACTOR
+    bool requiresSecondFactor = false;
+    /// Whether an identity provider is configured.
+    bool hasProvider = false;
+};
+
 class Authentication
 {
 public:
-    /// The references must outlive this object. `requiresSecondFactor` is SB_SECOND_FACTOR.
+    /// The references must outlive this object.
     Authentication(const UnitOfWork &unitOfWork, const crypto::Jwt &jwt, const core::Clock &clock,
-                   const FailedAttempts &failedAttempts, bool requiresSecondFactor)
+                   const FailedAttempts &failedAttempts, AuthenticationRules rules)
         : m_unitOfWork(unitOfWork), m_jwt(jwt), m_clock(clock), m_failedAttempts(failedAttempts),
-          m_requiresSecondFactor(requiresSecondFactor)
+          m_rules(rules)
     {}
 
     /// Accepts a login token or an API token. Returns the same Unauthenticated error for every
-    /// invalid credential.
+    /// invalid credential, except for a token that only needs its owner to log in again.
     [[nodiscard]] core::Result<domain::Caller> bearer(const domain::CallContext &call,
                                                       const QByteArray &credential) const;
     /// Returns the account that a login token was issued for, if this server signed it. This
@@ -47,6 +55,9 @@ private:
                                                        const QUuid &userId) const;
     [[nodiscard]] core::Result<domain::Caller> token(const domain::CallContext &call,
                                                      const QByteArray &credential) const;
+    /// Refuses an API token whose owner may have left the company.
+    [[nodiscard]] core::Result<domain::Caller>
+    unlessOwnerIsAbsent(core::Result<domain::Caller> identity) const;
 
     [[nodiscard]] std::optional<storage::AgentCredential> findAgent(const QUuid &agentId) const;
 
@@ -54,7 +65,7 @@ private:
     const crypto::Jwt &m_jwt;
     const core::Clock &m_clock;
     const FailedAttempts &m_failedAttempts;
-    bool m_requiresSecondFactor;
+    AuthenticationRules m_rules;
 };
 
 } // namespace sb::services

@@ -1,5 +1,4 @@
 #include "server/identity/login/login_response.h"
-#include "server/identity/login/password_preference.h"
 #include "server/identity/login/password_proof.h"
 #include "server/identity/login/password_service.h"
 #include "server/identity/routes.h"
@@ -71,24 +70,23 @@ void addLoginRoutes(Routes &routes, const services::PasswordService &passwords,
             return response;
         });
 
-    routes.post(
-        paths::password,
-        {.auth = AuthClass::Session,
-         .workerPool = WorkerPool::Password,
-         .bodyLimit = smallBodyLimit,
-         .duringPasswordChange = true,
-         .duringSecondFactorSetup = true},
-        [&](const Request &request) {
-            const auto body = orRefuse(request.jsonObject());
-            codec::ObjectReader reader(body.root());
-            const auto current = reader.secret(u"current_password");
-            const auto wanted = reader.secret(u"new_password");
-            reader.require(u"current_password");
-            reader.require(u"new_password");
-            orRefuse(reader.finish());
-            orRefuse(passwords.change(request.call, *current, *wanted, requestedStrength(request)));
-            return Response::noContent();
-        });
+    routes.post(paths::password,
+                {.auth = AuthClass::Session,
+                 .workerPool = WorkerPool::Password,
+                 .bodyLimit = smallBodyLimit,
+                 .duringPasswordChange = true,
+                 .duringSecondFactorSetup = true},
+                [&](const Request &request) {
+                    const auto body = orRefuse(request.jsonObject());
+                    codec::ObjectReader reader(body.root());
+                    const auto current = reader.secret(u"current_password");
+                    const auto wanted = reader.secret(u"new_password");
+                    reader.require(u"current_password");
+                    reader.require(u"new_password");
+                    orRefuse(reader.finish());
+                    orRefuse(passwords.change(request.call, *current, *wanted));
+                    return Response::noContent();
+                });
 }
 
 } // namespace sb::handlers

@@ -71,7 +71,7 @@ bool isEasyToGuess(std::span<const unsigned char> password, const QString &email
 } // namespace
 
 core::Result<void> checkPassword(const core::SecretBytes &password, const QString &email,
-                                 const QString &pointer, PasswordStrength strength)
+                                 const QString &pointer)
 {
     const auto refuse = [&](const QString &why) {
         return core::failure(core::ErrorCode::InvalidValue, why, pointer);
@@ -84,7 +84,7 @@ core::Result<void> checkPassword(const core::SecretBytes &password, const QStrin
         return refuse(u"must be at least 12 characters"_s);
     if (equalsIgnoringAsciiCase(bytes, email.toUtf8()))
         return refuse(u"must not be the same as the email address"_s);
-    if (strength == PasswordStrength::Strong && isEasyToGuess(bytes, email))
+    if (isEasyToGuess(bytes, email))
         return refuse(
             u"is too easy to guess. Try several unrelated words, or use a password manager"_s);
     return {};

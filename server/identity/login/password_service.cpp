@@ -1,6 +1,9 @@
 #include "server/identity/login/password_service.h"
 
+#include "server/identity/login/api_token_repository.h"
 #include "server/identity/login/session_repository.h"
+#include "server/identity/oidc/user_identity_repository.h"
+#include "server/identity/roles/user_role_repository.h"
 #include "server/platform/common/email_rules.h"
 #include "server/platform/crypto/password_hash.h"
 #include "server/platform/transactions/current_actor.h"
@@ -113,7 +116,7 @@ Result<ProvenUser> PasswordService::prove(const domain::CallContext &call, const
     // An account that may not log in with a password gets the same error as a wrong password, so
     // the response doesn't reveal which accounts may.
     const bool isAllowed =
-        use == PasswordUse::Link || !m_parts.onlyFor || m_parts.onlyFor->contains(email);
+        use == PasswordUse::Link || m_parts.logins.allow(email, account->isLinked);
     if (stored && isRight && stored->user.enabled && isAllowed)
         return proven(call, *account, use, code);
     // Audit a lock only after a failed login, because a correct password removes it.
@@ -140,6 +143,10 @@ Result<PasswordService::Account> PasswordService::countLogin(const domain::CallC
             m_parts.throttle.refund(tx, call.peerAddress);
         // Look up the account even during a lock, because the audit event refers to it.
         account.stored = storage::users::findByEmail(tx, email);
+        // An unknown account runs this query too, so that the timing is the same (invariant S10).
+        account.isLinked = m_parts.logins.hasProvider &&
+                           storage::user_identities::isLinked(
+                               tx, account.stored ? account.stored->user.id : QUuid::createUuid());
         return Unaudited<Account>{AuditExemption::LoginCounters, std::move(account)};
     });
 }
@@ -245,7 +252,7 @@ core::Failure PasswordService::refuse(const domain::CallContext &call, const QSt
                                       const std::optional<QUuid> &user) const
 {
     recordRefusal(call, email, kind, user);
-    if (m_parts.onlyFor && use == PasswordUse::Login)
+    if (!m_parts.logins.isOn && use == PasswordUse::Login)
         return failure(ErrorCode::InvalidCredentials,
                        u"Login failed. Only emergency accounts can log in with a password. Use "
                        "the identity provider: sbctl login --sso"_s);
@@ -254,6 +261,9 @@ core::Failure PasswordService::refuse(const domain::CallContext &call, const QSt
     if (const QString pasted = api::validateTypedAddress(email);
         use == PasswordUse::Login && !pasted.isEmpty())
         text += u" The account name %1."_s.arg(pasted);
+    if (m_parts.logins.hasProvider && use == PasswordUse::Login)
+        text += u" If your account is linked to the identity provider, use that instead: sbctl "
+                u"login --sso"_s;
     return failure(ErrorCode::InvalidCredentials, text);
 }
 
@@ -320,12 +330,9 @@ Result<ProvenUser> PasswordService::proveAgain(const domain::CallContext &call,
 
 Result<void> PasswordService::change(const domain::CallContext &call,
                                      const core::SecretBytes &current,
-                                     const core::SecretBytes &wanted,
-                                     domain::PasswordStrength strength) const
+                                     const core::SecretBytes &wanted) const
 {
-    if (const auto fit =
-            domain::checkPassword(wanted, call.actor.email, u"/new_password"_s, strength);
-        !fit)
+    if (const auto fit = domain::checkPassword(wanted, call.actor.email, u"/new_password"_s); !fit)
         return failure(fit);
     if (wanted.equals(current))
         return failure(ErrorCode::InvalidValue, u"must be different from the current password"_s,
@@ -341,6 +348,8 @@ Result<void> PasswordService::change(const domain::CallContext &call,
 
     const auto changed =
         m_parts.unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
+            // The lock makes us wait for any token that is being created, so that it's revoked too.
+            storage::user_roles::lockChanges(tx);
             const auto now = storage::users::findForUpdate(tx, call.actor.id);
             if (const auto actor = currentActor(tx, call); !actor)
                 return failure(actor);
@@ -350,10 +359,13 @@ Result<void> PasswordService::change(const domain::CallContext &call,
                 return refuseOwner(call, wrongPassword(u"/current_password"_s), u"auth.password"_s);
             storage::users::setPassword(tx, call.actor.id, hash, false);
             const int ended = storage::sessions::revokeAllOf(tx, call.actor.id);
+            // Someone who knew the old password may have created a token.
+            const int revoked = storage::api_tokens::revokeAllOf(tx, call.actor.id);
             storage::login_counters::forget(tx, attemptKeyOf(m_parts.fingerprints, call.actor));
             return Audited<bool>(true, AuditEvent{.action = u"auth.password"_s,
                                                   .resource = call.actor.actor(),
-                                                  .metadata = {{u"sessions_ended"_s, ended}}});
+                                                  .metadata = {{u"sessions_ended"_s, ended},
+                                                               {u"tokens_revoked"_s, revoked}}});
         });
     return changed ? Result<void>() : Result<void>(failure(changed));
 }

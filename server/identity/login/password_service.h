@@ -19,9 +19,7 @@ struct PasswordParts
     const LoginThrottle &throttle;
     const LoginGuard &guard;
     const SecondFactorCheck &secondFactors;
-    /// The normalized email addresses that may log in with a password, or nullopt if all may
-    /// (SB_PASSWORD_LOGIN).
-    std::optional<QStringList> onlyFor = {};
+    domain::PasswordLogins logins = {};
 };
 
 /// Why a password is being verified.
@@ -60,19 +58,19 @@ public:
                                                       const core::SecretBytes &password,
                                                       const core::SecretBytes &code) const;
 
-    /// Changes the caller's password and ends all of the caller's sessions, including this one.
-    /// Returns InvalidCredentials when `current` is wrong. After five wrong passwords this session
-    /// gets LockedOut, but no other session does. Returns InvalidValue for an invalid new password.
-    /// Slow, like `proveAgain`.
+    /// Changes the caller's password, revokes their API tokens and ends all of their sessions,
+    /// including this one. Returns InvalidCredentials when `current` is wrong. After five wrong
+    /// passwords this session gets LockedOut, but no other session does. Returns InvalidValue for
+    /// an invalid new password. Slow, like `proveAgain`.
     [[nodiscard]] core::Result<void> change(const domain::CallContext &call,
                                             const core::SecretBytes &current,
-                                            const core::SecretBytes &wanted,
-                                            domain::PasswordStrength strength) const;
+                                            const core::SecretBytes &wanted) const;
 
 private:
     struct Account
     {
         std::optional<storage::UserWithPassword> stored = {};
+        bool isLinked = false;
         GuardedLogin counted = {};
     };
 

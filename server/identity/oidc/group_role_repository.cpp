@@ -146,15 +146,25 @@ bool group_roles::isUsed(Transaction &tx)
 }
 
 void group_roles::setGroups(Transaction &tx, const QString &issuer, const QUuid &userId,
-                            const QStringList &groups)
+                            const std::optional<QStringList> &groups)
 {
     // Only the most recent login counts, so after switching providers, the old provider's groups
     // are cleared.
     static const QString setGroupsOfUser = uR"(
-        UPDATE user_identities SET groups = CASE WHEN issuer = ? THEN ?::jsonb END
+        UPDATE user_identities SET groups = CASE WHEN issuer = :issuer THEN ?::jsonb END,
+                                   has_too_many_groups = issuer = :issuer AND ?::boolean
         WHERE user_id = ?)"_s;
 
-    tx.execute(setGroupsOfUser, {issuer, jsonText(groups), userId});
+    tx.execute(setGroupsOfUser,
+               {{"issuer", issuer}, jsonText(groups.value_or(QStringList())), !groups, userId});
+}
+
+bool group_roles::hasTooManyGroups(Transaction &tx, const QUuid &userId)
+{
+    static const QString findUser =
+        u"SELECT EXISTS (SELECT FROM users_with_too_many_groups WHERE user_id = ?) AS found"_s;
+
+    return tx.queryRow(findUser, {userId}).value().flag("found"_L1);
 }
 
 std::vector<NamedGrant> group_roles::removeLapsed(Transaction &tx,

@@ -41,9 +41,12 @@ void rename(Transaction &tx, const domain::ScimGroup &group, const QString &befo
 /// Returns whether any group has a role, or any user still has a grant that came from a group.
 [[nodiscard]] bool isUsed(Transaction &tx);
 
-/// Stores the groups that the provider reported for a person.
+/// Stores the groups that the provider reported for a person. nullopt means that there were too
+/// many to fit in the token, which counts as none.
 void setGroups(Transaction &tx, const QString &issuer, const QUuid &userId,
-               const QStringList &groups);
+               const std::optional<QStringList> &groups);
+/// Returns whether the user may be missing a role, because their groups didn't fit in the token.
+[[nodiscard]] bool hasTooManyGroups(Transaction &tx, const QUuid &userId);
 /// Deletes the group-derived grants that no group provides anymore, for one user or for all.
 [[nodiscard]] std::vector<NamedGrant> removeLapsed(Transaction &tx,
                                                    const std::optional<QUuid> &userId);

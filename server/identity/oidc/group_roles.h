@@ -33,9 +33,9 @@ public:
         return storage::group_roles::isUsed(tx);
     }
 
-    /// Stores the groups that were reported at a login.
+    /// Stores the groups that were reported at a login, or nullopt if there were too many.
     void remember(storage::Transaction &tx, const QString &issuer, const QUuid &userId,
-                  const QStringList &groups) const
+                  const std::optional<QStringList> &groups) const
     {
         storage::group_roles::setGroups(tx, issuer, userId, groups);
     }

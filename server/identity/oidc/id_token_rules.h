@@ -54,6 +54,11 @@ struct LoggedOut
 [[nodiscard]] core::Result<LoggedOut> loggedOutBy(const QJsonObject &claims,
                                                   const ExpectedIdToken &expected);
 
+/// What an administrator has to do if a person's groups don't fit in the token.
+inline constexpr QStringView tooManyGroupsFix =
+    u"configure the provider to send only the groups that are assigned to this application (in "
+    u"Entra ID, select “Groups assigned to the application”)";
+
 /// A person as the identity provider describes them. Only issuer and subject identify the person.
 struct ExternalPerson
 {
@@ -69,7 +74,7 @@ struct ExternalPerson
     QString displayName = {};
     /// When the person last logged in at the provider, if the provider reports it.
     std::optional<core::Timestamp> provenAt = {};
-    /// The person's groups, or nullopt if they are unknown, which isn't the same as having none.
+    /// The person's groups, or nullopt if there are too many to fit in the token.
     std::optional<QStringList> groups = {};
     /// Whether the token had a groups claim at all. If not, either the person has no groups or the
     /// provider only reports them through SCIM.

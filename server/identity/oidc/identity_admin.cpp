@@ -37,6 +37,17 @@ Result<api::UserIdentity> IdentityAdmin::get(const QUuid &userId) const
     });
 }
 
+QStringList IdentityAdmin::warningsFor(const domain::Caller &user) const
+{
+    if (m_issuer.isEmpty() || user.kind != domain::IdentityKind::Person ||
+        !m_unitOfWork.readOnce(
+            [&](Transaction &tx) { return storage::group_roles::hasTooManyGroups(tx, user.id); }))
+        return {};
+    return {u"You are in too many groups to fit in the identity provider's token, so your roles "
+            u"from groups are suspended, except for groups reported by SCIM. Ask an administrator "
+            u"to %1, then log in again."_s.arg(domain::tooManyGroupsFix)};
+}
+
 Result<api::AccessResponse> IdentityAdmin::link(const domain::CallContext &call,
                                                 const QUuid &userId, const QString &subject) const
 {

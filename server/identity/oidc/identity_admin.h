@@ -19,6 +19,8 @@ public:
 
     /// Returns NotFound if the user is unknown or isn't linked.
     [[nodiscard]] core::Result<api::UserIdentity> get(const QUuid &userId) const;
+    /// Returns what the user should know about roles that their logins can't provide.
+    [[nodiscard]] QStringList warningsFor(const domain::Caller &user) const;
     /// Links the user to the person with this subject, who can then log in as the user. Any
     /// existing link is replaced, which ends the user's sessions. Returns NotFound for an unknown
     /// user, Conflict if the person is linked to another user, WrongState for a service account or

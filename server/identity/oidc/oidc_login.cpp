@@ -42,14 +42,6 @@ void logLoginFault(const domain::CallContext &call, const QString &reason)
               qUtf8Printable(reason), qUtf8Printable(call.requestId));
 }
 
-/// Logs that the user's groups couldn't be determined. The groups from their previous login remain
-/// in effect.
-void logUnknownGroups(const domain::CallContext &call, const QString &reason)
-{
-    qCWarning(providerLoginLog, "Could not determine a user's groups because %s Request ID: %s",
-              qUtf8Printable(reason), qUtf8Printable(call.requestId));
-}
-
 LoginFault loginFaultOf(const core::Error &error)
 {
     switch (error.code) {
@@ -195,16 +187,16 @@ Result<OidcLogin::Identified> OidcLogin::identify(const domain::CallContext &cal
         return failure(fit);
     // Read this before merging in the user info, which isn't signed.
     const auto provenAt = domain::loginTimeIn(*claims, now);
-    const auto isWhole = addUserInfo(call, *claims, tokens->accessToken);
-    if (!isWhole)
-        return failure(isWhole);
+    if (const auto added = addUserInfo(*claims, tokens->accessToken); !added)
+        return failure(added);
     ExternalPerson person = domain::personIn(*claims, m_rules.groupsClaim, m_rules.externalIdClaim);
     person.provenAt = provenAt;
-    if (!*isWhole)
-        person.groups.reset();
-    else if (!person.groups)
-        logUnknownGroups(call, u"there are too many to fit in a token. Configure the provider to "
-                               u"send only the groups assigned to the application."_s);
+    if (!person.groups)
+        qCWarning(providerLoginLog,
+                  "A user is in too many groups to fit in the token, so only their groups from "
+                  "SCIM count. To fix this, %s. Request ID: %s",
+                  qUtf8Printable(domain::tooManyGroupsFix.toString()),
+                  qUtf8Printable(call.requestId));
     // Without an external ID, the person could end up with a second account that SCIM can't
     // disable.
     if (person.externalId.isEmpty())
@@ -215,19 +207,15 @@ Result<OidcLogin::Identified> OidcLogin::identify(const domain::CallContext &cal
 }
 
 /// Some providers put nothing but the subject in the ID token.
-Result<bool> OidcLogin::addUserInfo(const domain::CallContext &call, QJsonObject &claims,
-                                    const core::SecretBytes &accessToken) const
+Result<void> OidcLogin::addUserInfo(QJsonObject &claims, const core::SecretBytes &accessToken) const
 {
-    const bool isKnown = claims.contains("email"_L1) && claims.contains(m_rules.externalIdClaim);
-    if (isKnown && claims.contains(m_rules.groupsClaim))
-        return true;
+    if (claims.contains("email"_L1) && claims.contains(m_rules.externalIdClaim) &&
+        claims.contains(m_rules.groupsClaim))
+        return {};
     const auto more = m_parts.provider.userInfo(accessToken);
-    if (!more && isKnown) {
-        logUnknownGroups(call, u"the user info request failed. "_s + more.error().message);
-        return false;
-    }
     if (!more)
-        return failure(more);
+        return failure(more.error().code,
+                       u"The user info request failed. "_s + more.error().message);
     // User info with a different subject belongs to a different person (OpenID Connect Core 1.0,
     // 5.3.2).
     if (!more->isEmpty() && more->value("sub"_L1) != claims.value("sub"_L1))
@@ -237,7 +225,7 @@ Result<bool> OidcLogin::addUserInfo(const domain::CallContext &call, QJsonObject
         if (!claims.contains(each.key()))
             claims.insert(each.key(), each.value());
     }
-    return true;
+    return {};
 }
 
 std::optional<LoginFault> OidcLogin::admit(const domain::CallContext &call,
@@ -305,11 +293,13 @@ Result<ProvenPerson> OidcLogin::prove(const domain::CallContext &call, const QBy
                                                found->challenge.toLatin1()))
         return expiredCode();
     if (found->issuer && !password)
-        return failure(ErrorCode::Conflict,
-                       u"An account with your email address already exists. Enter its password "
-                       u"once to link it to your identity. If it belongs to someone else, ask an "
-                       u"administrator to change its email address (sbctl user update)."_s,
-                       u"/password"_s);
+        return failure(
+            ErrorCode::Conflict,
+            u"An account with your email address already exists. Enter its password "
+            u"once to link it to your identity. From then on, you will log in through the "
+            u"identity provider. If it belongs to someone else, ask an "
+            u"administrator to change its email address (sbctl user update)."_s,
+            u"/password"_s);
     if (found->issuer) {
         if (const auto linked = link(call, *found, *password); !linked)
             return failure(linked);
@@ -327,6 +317,8 @@ Result<ProvenPerson> OidcLogin::prove(const domain::CallContext &call, const QBy
     // Lets an administrator see how the provider spells the group names.
     if (found->groups)
         user.metadata.insert(u"groups"_s, QJsonArray::fromStringList(*found->groups));
+    else
+        user.metadata.insert(u"too_many_groups"_s, true);
     return ProvenPerson{.user = std::move(user), .providerSession = found->providerSession};
 }
 
@@ -372,13 +364,13 @@ std::optional<LastAdmin> OidcLogin::lastAdminFor(Transaction &tx) const
 std::vector<AuditEvent> OidcLogin::followGroups(Transaction &tx, const storage::LoginCode &login,
                                                 const std::optional<LastAdmin> &lastAdmin) const
 {
-    if (login.groups)
-        m_groupRoles.remember(tx, m_parts.provider.settings().issuer, login.userId, *login.groups);
+    m_groupRoles.remember(tx, m_parts.provider.settings().issuer, login.userId, login.groups);
     std::vector<AuditEvent> events;
     // If there is no SCIM token, SCIM can no longer report that someone left a group, so we rely on
-    // the groups reported at login instead.
-    if (login.groups && login.hasGroupsClaim && lastAdmin) {
-        const auto changed = storage::scim_groups::followLogin(tx, login.userId, *login.groups,
+    // the groups reported at login instead. Groups that didn't fit in the token don't count.
+    if ((login.hasGroupsClaim || !login.groups) && lastAdmin) {
+        const auto changed = storage::scim_groups::followLogin(tx, login.userId,
+                                                               login.groups.value_or(QStringList()),
                                                                !storage::scim_tokens::hasAny(tx));
         for (const auto &[group, isSuspended] : changed)
             events.push_back(membershipEvent(login.userId, group, isSuspended));

@@ -132,10 +132,9 @@ public:
           const std::optional<core::SecretBytes> &password) const;
 
 private:
-    /// Adds missing claims from the provider's user info. If that request fails, returns false when
-    /// only the groups were missing, and an error otherwise.
-    [[nodiscard]] core::Result<bool> addUserInfo(const domain::CallContext &call,
-                                                 QJsonObject &claims,
+    /// Adds missing claims from the provider's user info. If that request fails, so does the login,
+    /// because the person's roles would otherwise be wrong.
+    [[nodiscard]] core::Result<void> addUserInfo(QJsonObject &claims,
                                                  const core::SecretBytes &accessToken) const;
     [[nodiscard]] std::optional<domain::LoginFault> admit(const domain::CallContext &call,
                                                           const Identified &identified,

@@ -23,7 +23,7 @@ struct LoginCode
     std::optional<QString> subject = {};
     /// When the person last logged in at the provider, if the provider reports it.
     std::optional<core::Timestamp> provenAt = {};
-    /// The person's groups, if they are known.
+    /// The person's groups, or nullopt if there are too many to fit in the token.
     std::optional<QStringList> groups = {};
     bool hasGroupsClaim = false;
     /// The person's ID in SCIM.

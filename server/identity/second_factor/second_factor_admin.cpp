@@ -25,11 +25,6 @@ using storage::Transaction;
 
 namespace {
 
-using Tokens = std::vector<api::ApiToken>;
-
-/// Keeps the list of tokens short enough for programs to show their names in a sentence.
-constexpr int maxTokens = 20;
-
 core::Failure alreadyEnabled()
 {
     return failure(ErrorCode::WrongState,
@@ -155,19 +150,8 @@ Result<std::int64_t> SecondFactorAdmin::stepOfFirstCode(const domain::CallContex
     return **step;
 }
 
-std::vector<api::ApiToken> SecondFactorAdmin::liveTokensOf(Transaction &tx,
-                                                           const QUuid &userId) const
-{
-    Tokens tokens = storage::api_tokens::listLive(tx, userId, maxTokens);
-    for (api::ApiToken &token : tokens) {
-        if (token.hasAllPermissions)
-            token.permissions = storage::user_roles::permissionsOf(tx, userId);
-    }
-    return tokens;
-}
-
-Result<EnabledSecondFactor> SecondFactorAdmin::confirm(const domain::CallContext &call,
-                                                       const SecretBytes &code) const
+Result<RecoveryCodes> SecondFactorAdmin::confirm(const domain::CallContext &call,
+                                                 const SecretBytes &code) const
 {
     const auto sealed =
         m_parts.unitOfWork
@@ -182,7 +166,7 @@ Result<EnabledSecondFactor> SecondFactorAdmin::confirm(const domain::CallContext
     const auto step = stepOfFirstCode(call, *sealed, code);
     if (!step)
         return failure(step);
-    std::vector<SecretBytes> codes;
+    RecoveryCodes codes;
     std::vector<QByteArray> hashes;
     for (int count = 0; count < domain::recoveryCodeCount; ++count) {
         codes.push_back(
@@ -190,29 +174,33 @@ Result<EnabledSecondFactor> SecondFactorAdmin::confirm(const domain::CallContext
         hashes.push_back(
             m_parts.fingerprints.ofRecoveryCode(call.actor.id, withoutDashes(codes.back())));
     }
-    auto enabled = m_parts.unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<Tokens>> {
-        const auto now = storage::users::findForUpdate(tx, call.actor.id);
-        // A password change may have ended this session while we were waiting for the lock.
-        if (const auto actor = currentActor(tx, call); !actor)
-            return failure(actor);
-        if (!now || !storage::second_factors::confirmSecret(tx, *sealed, *step, hashes))
-            return notBegun();
-        storage::login_counters::forget(
-            tx, attemptKeyForSetup(m_parts.fingerprints, call.actor, *sealed));
-        // Stop trusting other addresses, because someone who knows only the password may have
-        // logged in from them.
-        m_parts.guard.distrustOthers(tx, call.actor.email, call.peerAddress);
-        const int ended = storage::sessions::revokeAllOf(tx, call.actor.id, call.actor.sessionId);
-        Tokens tokens = liveTokensOf(tx, call.actor.id);
-        const QJsonObject metadata{{u"sessions_ended"_s, ended},
-                                   {u"tokens_kept"_s, static_cast<qint64>(tokens.size())}};
-        return Audited<Tokens>(std::move(tokens), AuditEvent{.action = u"second_factor.enable"_s,
-                                                             .resource = call.actor.actor(),
-                                                             .metadata = metadata});
-    });
+    const auto enabled =
+        m_parts.unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
+            // The lock makes us wait for any token that is being created, so that it's revoked too.
+            storage::user_roles::lockChanges(tx);
+            const auto now = storage::users::findForUpdate(tx, call.actor.id);
+            // A password change may have ended this session while we were waiting for the lock.
+            if (const auto actor = currentActor(tx, call); !actor)
+                return failure(actor);
+            if (!now || !storage::second_factors::confirmSecret(tx, *sealed, *step, hashes))
+                return notBegun();
+            storage::login_counters::forget(
+                tx, attemptKeyForSetup(m_parts.fingerprints, call.actor, *sealed));
+            // Stop trusting other addresses, because someone who knows only the password may have
+            // logged in from them.
+            m_parts.guard.distrustOthers(tx, call.actor.email, call.peerAddress);
+            const int ended =
+                storage::sessions::revokeAllOf(tx, call.actor.id, call.actor.sessionId);
+            const int revoked = storage::api_tokens::revokeAllOf(tx, call.actor.id);
+            const QJsonObject metadata{{u"sessions_ended"_s, ended},
+                                       {u"tokens_revoked"_s, revoked}};
+            return Audited<bool>(true, AuditEvent{.action = u"second_factor.enable"_s,
+                                                  .resource = call.actor.actor(),
+                                                  .metadata = metadata});
+        });
     if (!enabled)
         return failure(enabled);
-    return EnabledSecondFactor{.recoveryCodes = std::move(codes), .tokens = std::move(*enabled)};
+    return codes;
 }
 
 Result<void> SecondFactorAdmin::disable(const domain::CallContext &call,
@@ -255,9 +243,9 @@ Result<void> SecondFactorAdmin::reset(const domain::CallContext &call, const QUu
             const auto user = storage::users::findForUpdate(tx, userId);
             if (!user)
                 return notFound(u"user");
-            // A linked user can still log in with a password, and any login with the provider can
-            // add roles from groups. For such a user, it isn't enough to check the roles that they
-            // have now.
+            // A linked emergency account can still log in with a password, and any login with the
+            // provider can add roles from groups. For a linked user, it therefore isn't enough to
+            // check the roles that they have now.
             const auto may = storage::user_identities::isLinked(tx, userId)
                                  ? domain::checkMayTakeOver(*actor, {.followsGroups = true})
                                  : checkMayTakeOver(tx, *actor, userId);

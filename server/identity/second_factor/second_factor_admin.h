@@ -38,14 +38,7 @@ struct NewSecondFactor
     core::SecretBytes url = {};
 };
 
-struct EnabledSecondFactor
-{
-    /// These are returned only once.
-    std::vector<core::SecretBytes> recoveryCodes = {};
-    /// The user's API tokens, which still work without a code. Someone who knew only the password
-    /// may have created them.
-    std::vector<api::ApiToken> tokens = {};
-};
+using RecoveryCodes = std::vector<core::SecretBytes>;
 
 class SecondFactorAdmin
 {
@@ -60,11 +53,12 @@ public:
     /// PasswordService::proveAgain.
     [[nodiscard]] core::Result<NewSecondFactor> begin(const domain::CallContext &call,
                                                       const core::SecretBytes &password) const;
-    /// Enables the second factor and ends the caller's other sessions. API tokens are kept, because
-    /// programs need them. Returns InvalidValue for a wrong code, LockedOut after five wrong codes
-    /// for the same secret, and WrongState if `begin` wasn't called.
-    [[nodiscard]] core::Result<EnabledSecondFactor> confirm(const domain::CallContext &call,
-                                                            const core::SecretBytes &code) const;
+    /// Enables the second factor, ends the caller's other sessions and revokes their API tokens.
+    /// The recovery codes are returned only this once. Returns InvalidValue for a wrong code,
+    /// LockedOut after five wrong codes for the same secret, and WrongState if `begin` wasn't
+    /// called.
+    [[nodiscard]] core::Result<RecoveryCodes> confirm(const domain::CallContext &call,
+                                                      const core::SecretBytes &code) const;
     /// Disables the caller's second factor. Returns WrongState if they have none, and the errors of
     /// PasswordService::proveAgain.
     [[nodiscard]] core::Result<void> disable(const domain::CallContext &call,
@@ -80,8 +74,6 @@ private:
     [[nodiscard]] core::Result<std::int64_t>
     stepOfFirstCode(const domain::CallContext &call, const storage::SealedTotpSecret &sealed,
                     const core::SecretBytes &code) const;
-    [[nodiscard]] std::vector<api::ApiToken> liveTokensOf(storage::Transaction &tx,
-                                                          const QUuid &userId) const;
 
     SecondFactorParts m_parts;
     SecondFactorRules m_rules;

@@ -60,14 +60,12 @@ void addSetup(Routes &routes, const services::SecondFactorAdmin &factors)
             const auto code = reader.secret(u"code");
             reader.require(u"code");
             orRefuse(reader.finish());
-            const auto enabled = orRefuse(factors.confirm(request.call, *code));
+            const auto codes = orRefuse(factors.confirm(request.call, *code));
             codec::JsonWriter json;
             json.beginObject().key(u"recovery_codes").beginArray();
-            for (const core::SecretBytes &each : enabled.recoveryCodes)
+            for (const core::SecretBytes &each : codes)
                 json.utf8(each.view());
-            json.endArray().key(u"api_tokens");
-            api::writeValue(json, enabled.tokens, {});
-            json.endObject();
+            json.endArray().endObject();
             Response response = Response::json(json.take());
             response.secretBody = true;
             return response;

@@ -9,14 +9,14 @@ using namespace Qt::StringLiterals;
 std::optional<api::Trust> trusts::insert(Transaction &tx, const api::Trust &trust)
 {
     static const QString insertTrust = uR"(
-        INSERT INTO user_trusts (id, user_id, name, issuer, claims, keys, permissions, refuses_outsiders)
-        VALUES (?, ?, ?, ?, ?::jsonb, ?::jsonb, ?::jsonb, ?)
+        INSERT INTO user_trusts (id, user_id, name, issuer, claims, keys, permissions)
+        VALUES (?, ?, ?, ?, ?::jsonb, ?::jsonb, ?::jsonb)
         ON CONFLICT DO NOTHING
         RETURNING )"_s + columnsOf<api::Trust>();
 
     return objectFrom<api::Trust>(tx.queryRow(
         insertTrust, {trust.id, trust.userId, trust.name, trust.issuer, jsonText(trust.claims),
-                      jsonText(trust.keys), jsonText(trust.permissions), trust.refusesOutsiders}));
+                      jsonText(trust.keys), jsonText(trust.permissions)}));
 }
 
 domain::Page<api::Trust> trusts::listOf(Transaction &tx, const QUuid &userId,

@@ -185,7 +185,7 @@ std::optional<TrustRefusal> refusalOfEvent(const api::Trust &trust, const QJsonO
     // Wildcards don't count here, because someone who writes `pull_request*` may not be thinking of
     // `pull_request_target`.
     const bool isNamed = textsOfClaim(trust.claims.value(api::eventClaim)).contains(event);
-    if (!trust.refusesOutsiders || isNamed || !isEventOfOutsiders(event))
+    if (isNamed || !isEventOfOutsiders(event))
         return std::nullopt;
     return TrustRefusal{.claim = api::eventClaim,
                         .reason = u"This run was started by the %1 event, which outsiders can "
@@ -223,7 +223,6 @@ Result<api::Trust> checkTrust(api::Trust trust)
     if (!name)
         return failure(name);
     trust.name = *name;
-    trust.refusesOutsiders = true;
     for (const Result<void> &part :
          {checkTrustIssuer(trust), checkTrustClaims(trust.claims), checkTrustKeys(trust.keys),
           checkTrustPermissions(trust.permissions.value_or(QStringList()))}) {

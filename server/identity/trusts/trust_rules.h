@@ -34,8 +34,8 @@ struct TrustRefusal
 };
 
 /// Returns why the trust refuses a token, or nullopt if it accepts the token. The signature must
-/// already have been verified. `now` is in seconds since 1970. If `refusesOutsiders` is set, GitHub
-/// events that anyone can trigger are refused unless the trust lists them explicitly.
+/// already have been verified. `now` is in seconds since 1970. GitHub events that anyone can
+/// trigger are refused unless the trust lists them explicitly.
 [[nodiscard]] std::optional<TrustRefusal> refusalBy(const api::Trust &trust,
                                                     const QJsonObject &token,
                                                     const QString &audience, std::int64_t now);

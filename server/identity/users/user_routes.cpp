@@ -1,3 +1,4 @@
+#include "server/identity/oidc/identity_admin.h"
 #include "server/identity/roles/access_response.h"
 #include "server/identity/routes.h"
 #include "server/identity/users/user_admin.h"
@@ -24,7 +25,7 @@ QStringList permissionsOf(const domain::Caller &identity)
     return QStringList(held.begin(), held.end());
 }
 
-Response signedInUser(const Request &request)
+Response signedInUser(const Request &request, const services::IdentityAdmin &identities)
 {
     const domain::Caller &caller = request.call.actor;
     const bool isPerson = caller.kind == domain::IdentityKind::Person;
@@ -38,18 +39,20 @@ Response signedInUser(const Request &request)
                           .permissions = permissionsOf(caller),
                           .grants = caller.grants,
                           .sessionExpiresAt = caller.sessionExpiresAt,
-                          .hasPasswordLogin = caller.hasPasswordLogin});
+                          .hasPasswordLogin = caller.hasPasswordLogin,
+                          .warnings = identities.warningsFor(caller)});
 }
 
 } // namespace
 
 void addUserRoutes(Routes &routes, const services::UserAdmin &users,
-                   const services::UserDetailsAdmin &details, const services::RemovalAdvice &advice)
+                   const services::UserDetailsAdmin &details,
+                   const services::IdentityAdmin &identities, const services::RemovalAdvice &advice)
 {
     const Route userEdit{.permission = permissions::userEdit};
 
     routes.get(paths::me, {.duringPasswordChange = true, .duringSecondFactorSetup = true},
-               signedInUser);
+               [&](const Request &request) { return signedInUser(request, identities); });
 
     routes.get(
         paths::users,

@@ -64,7 +64,10 @@ domain::Caller personFrom(std::vector<Row> rows)
 
 const QString fromLiveTokens =
     uR"(, t.id AS token_id, t.name AS token_name, t.permissions AS token_permissions,
-           coalesce(t.last_used_at < now() - interval '1 minute', true) AS use_is_due
+           coalesce(t.last_used_at < now() - interval '1 minute', true) AS use_is_due,
+           CASE WHEN u.kind <> 'person' OR u.last_login_at > now() - interval '7 days' THEN false
+                ELSE EXISTS (SELECT FROM user_identities i WHERE i.user_id = u.id)
+                     AND NOT EXISTS (SELECT FROM scim_managed_users m WHERE m.user_id = u.id) END AS may_have_left
     FROM api_tokens t JOIN users u ON u.id = t.user_id)"_s +
     joinGrants + u" WHERE t.revoked_at IS NULL AND t.expires_at > now() AND u.enabled"_s;
 
@@ -83,6 +86,7 @@ domain::Caller tokenIdentityFrom(const std::vector<Row> &rows)
     identity.tokenId = row.uuid("token_id"_L1);
     identity.tokenName = row.text("token_name"_L1);
     identity.tokenPermissions = tokenPermissionsFrom(row);
+    identity.mayHaveLeft = row.flag("may_have_left"_L1);
     return identity;
 }
 

@@ -135,7 +135,8 @@ private Q_SLOTS:
         VERIFY_MATCH(removed.ending(),
                      u"still has the role “approver” everywhere, through the group “leads”"_s);
 
-        const QString warning = u"a password and roles from groups: “ada@example.org”"_s;
+        sql("UPDATE user_identities SET has_too_many_groups = true");
+        const QString warning = u"too many groups .*: “ada@example.org”"_s;
         const SbctlRun report = admin(u"report access -o csv"_s);
         VERIFY_MATCH(report.ending(), u"^0 .*Everyone in the group “leads”"_s);
         VERIFY_MATCH(report.ending(), warning);

@@ -89,11 +89,11 @@ void TestSbctlIdentity::adminCanAddListDisableAndUnlockUsers()
 void TestSbctlIdentity::passwordsCanBeSetAndChanged()
 {
     const SbctlRun added = admin({u"user"_s, u"add"_s, u"bob@example.org"_s, u"--password-stdin"_s},
-                                 "a given password\n");
+                                 "a given long password\n");
     QVERIFY2(added.exitCode == 0, added.error.constData());
     QVERIFY(!added.out.contains("password"));
     QCOMPARE(admin({u"user"_s, u"set-password"_s, u"bob@example.org"_s, u"--password-stdin"_s},
-                   "another password\n")
+                   "another long password\n")
                  .exitCode,
              0);
     const auto login = [&](const QByteArray &with) {
@@ -101,29 +101,29 @@ void TestSbctlIdentity::passwordsCanBeSetAndChanged()
             ->run(u"bob"_s, {u"login"_s, u"bob@example.org"_s, u"--password-stdin"_s}, with)
             .exitCode;
     };
-    QCOMPARE(login("a given password"), 3);
-    QCOMPARE(login("another password"), 0);
+    QCOMPARE(login("a given long password"), 3);
+    QCOMPARE(login("another long password"), 0);
 
-    // A weak password is rejected at the prompt, but still works in a script.
+    // A weak password is rejected both at the prompt and in a script.
     test::Terminal prompt(test::programPath(u"sbctl"_s), {u"passwd"_s},
                           m_fixture->environmentOf(u"bob"_s));
+    QVERIFY2(prompt.has("revoke your API tokens"), prompt.shown());
     QVERIFY2(prompt.has("Current password: "), prompt.shown());
-    prompt.type("another password\n");
+    prompt.type("another long password\n");
     for (const char *question : {"New password: ", "New password again: "}) {
         QVERIFY2(prompt.has(question), prompt.shown());
         prompt.type("password1234\n");
     }
     QVERIFY2(prompt.exitCode() > 0 && prompt.has("too easy to guess"), prompt.shown());
     const SbctlRun scripted = m_fixture->runLine(u"bob"_s, u"passwd --password-stdin"_s,
-                                                 "another password\npassword1234\n");
-    QCOMPARE(scripted.exitCode, 0);
-    QVERIFY2(scripted.error.contains("API tokens you have are still valid"),
+                                                 "another long password\npassword1234\n");
+    QVERIFY2(scripted.exitCode > 0 && scripted.error.contains("too easy to guess"),
              scripted.error.constData());
 
-    QCOMPARE(
-        admin({u"user"_s, u"set-password"_s, u"me"_s, u"--password-stdin"_s}, "another password\n")
-            .exitCode,
-        4);
+    QCOMPARE(admin({u"user"_s, u"set-password"_s, u"me"_s, u"--password-stdin"_s},
+                   "another long password\n")
+                 .exitCode,
+             4);
 }
 
 void TestSbctlIdentity::erasingUserNamePromptsForConfirmationInTerminal()

@@ -49,6 +49,8 @@ private:
     [[nodiscard]] Enabled enable() const
     {
         const auto terminal = open({u"second-factor"_s, u"enable"_s});
+        if (!terminal->has("revoke your API tokens"))
+            qFatal("no notice about tokens in: %s", terminal->shown());
         typeAtPrompt(*terminal, "Your password: ", password());
         if (!terminal->hasNext("Or enter this key in the app: ") ||
             !terminal->has("Code from the app: "))

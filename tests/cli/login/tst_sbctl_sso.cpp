@@ -4,6 +4,7 @@
 #include "tests/support/fakes/scripted_provider.h"
 #include "tests/support/programs/http_browser.h"
 #include "tests/support/programs/program_fixture.h"
+#include "tests/support/programs/server_command.h"
 #include "tests/support/programs/terminal.h"
 #include "tests/support/services/postgres_fixture.h"
 
@@ -11,6 +12,7 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QRegularExpression>
+#include <QScopeGuard>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -209,15 +211,57 @@ private Q_SLOTS:
         QTRY_COMPARE(m_programs->logs().count("SB_TRUSTED_PROXIES is not set"), 1);
     }
 
-    void logExplainsWhyGroupsAreMissing()
+    void logExplainsThatUserInfoFailed()
     {
         m_provider.behave({.breaksUserInfo = true});
         const auto sbctl = startLogin();
         (void)browse(openedAddress());
         QVERIFY(hasEnded(*sbctl));
-        QCOMPARE(sbctl->exitCode(), 0);
+        QCOMPARE(sbctl->exitCode(), 1);
         const QByteArray log = m_programs->logs();
-        QVERIFY2(log.contains("because the user info request failed"), log.constData());
+        QVERIFY2(log.contains("The user info request failed"), log.constData());
+    }
+
+    void loginExplainsWhyRolesAreSuspended()
+    {
+        runSql(m_programs->databaseUrl(),
+               "INSERT INTO group_roles (id, group_name, role_id, scope, created_by) SELECT "
+               "gen_random_uuid(), 'many', id, '{}', 'system' FROM roles WHERE name = 'approver'");
+        m_provider.behave(
+            {.changeClaims = [](QJsonObject &claims) { claims.insert(u"hasgroups"_s, true); }});
+        const auto sbctl = startLogin();
+        (void)browse(openedAddress());
+        QVERIFY(hasEnded(*sbctl));
+        QCOMPARE(sbctl->exitCode(), 0);
+        const QByteArray output = sbctl->readAll();
+        QVERIFY2(output.contains("You are in too many groups"), output.constData());
+        runSql(m_programs->databaseUrl(), "DELETE FROM group_roles");
+    }
+
+    /// Follows “If no administrator can log in” in docs/sign-in.md.
+    void rootCanCreateAdministratorWhileProviderIsDown()
+    {
+        m_provider.goAway();
+        const auto restore = qScopeGuard([&] { m_provider.comeBack(); });
+        const Ended added = runServer(
+            {u"user"_s, u"add"_s, u"--email"_s, u"admin2@example.org"_s, u"--role"_s, u"admin"_s},
+            {{u"DATABASE_URL"_s, m_programs->databaseUrl()}});
+        QVERIFY2(added.exitCode == 0, added.error.constData());
+        const QByteArray temporary = added.out.trimmed().split(' ').last();
+        const QByteArray chosen = "a password of my own";
+        const auto run = [&](const QString &line, const QByteArray &input) {
+            QProcess sbctl;
+            sbctl.setProcessEnvironment(environment());
+            sbctl.start(programPath(u"sbctl"_s), line.split(u' '));
+            sbctl.write(input);
+            sbctl.closeWriteChannel();
+            return hasEnded(sbctl) ? sbctl.exitCode() : -1;
+        };
+        const QString login = u"login admin2@example.org --password-stdin"_s;
+        QCOMPARE(run(login, temporary), 0);
+        QCOMPARE(run(u"passwd --password-stdin"_s, temporary + '\n' + chosen), 0);
+        QCOMPARE(run(login, chosen), 0);
+        QCOMPARE(run(u"user list"_s, {}), 0);
     }
 
     void failedLoginLogsReasonWithoutSecrets()

@@ -478,18 +478,6 @@ private Q_SLOTS:
                  u"403. GitHub's response: “Job is pending”"_s);
     }
 
-    void doctorNamesATrustThatAcceptsOutsiders()
-    {
-        const auto findings = [&] { return m_fixture->runLine(u"admin"_s, u"doctor"_s).out; };
-        QVERIFY(!findings().contains("trusts:"));
-        runSql(m_fixture->programs.databaseUrl(),
-               "UPDATE user_trusts SET refuses_outsiders = DEFAULT");
-        const QByteArray found = findings();
-        QVERIFY2(
-            found.contains("The trust “deploy” for ci@example.org accepts runs that outsiders"),
-            found.constData());
-    }
-
     void keySetAndIdTokenFilesMayBeUtf16()
     {
         const auto saved = [&](const QString &name, const QByteArray &text) {

@@ -144,8 +144,8 @@ def try_ways_in(scene, person, user_id):
     for kind, credential in person.ended.items():
         require(scene.server.call(bearer(credential.secret), "GET /roles")[0] == 401, "taken", f"{person.name}'s former {kind} still works.")
     if person.has_password:
-        check_login(person, PASSWORD_LOGIN, scene.log_in_by_password(person))
-        if person.disabled_by:
+        check_login(person, PASSWORD_LOGIN, scene.log_in_by_password(person), has_way=not person.is_linked)
+        if person.disabled_by or person.is_linked:
             # Otherwise the tries would lock the person out.
             scene.admin(f"POST /users/{user_id}/unlock")
     if person.trust is not None or PIPELINE_LOGIN in person.ended:

@@ -88,8 +88,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return dialog.isNull(); }));
         QVERIFY(fixture.session().isSignedIn());
         QVERIFY(!fixture.window().loginDialog());
-        QCOMPARE(fixture.window().currentPage()->notice(),
-                 u"Your password was changed. Any API tokens you have are still valid."_s);
+        QCOMPARE(fixture.window().currentPage()->notice(), u"Your password was changed."_s);
         QCOMPARE(fixture.broker.count(
                      "audit_events WHERE action = 'auth.password' AND status = 'success'"),
                  1);

@@ -1,4 +1,5 @@
 // The console signs in with an identity provider. The test replaces the system's browser.
+#include "console/widgets/banner.h"
 #include "tests/console/support/console_fixture.h"
 #include "tests/support/fakes/scripted_provider.h"
 #include "tests/support/programs/http_browser.h"
@@ -146,11 +147,29 @@ private Q_SLOTS:
     }
 
     /// People would type the password of their company's account there.
+    void bannerExplainsWhyRolesAreSuspended()
+    {
+        m_fixture = std::make_unique<ConsoleFixture>(
+            [this](config::ServerConfig &config) { configure(config); });
+        m_fixture->broker.sql(
+            "INSERT INTO group_roles (id, group_name, role_id, scope, created_by) SELECT "
+            "gen_random_uuid(), 'leads', id, '{}', 'system' FROM roles WHERE name = 'approver'");
+        m_fixture->window().begin();
+        m_provider.behave(
+            {.changeClaims = [](QJsonObject &claims) { claims.insert(u"hasgroups"_s, true); }});
+        signIn(m_fixture->dialog<console::LoginDialog>());
+        const auto *banner =
+            ConsoleFixture::child<console::Banner>(&m_fixture->window(), u"accountWarnings"_s);
+        QTRY_VERIFY(banner->isVisible());
+        QVERIFY2(banner->text().contains(u"too many groups"_s), qPrintable(banner->text()));
+    }
+
     void passwordFieldIsHiddenWhenPasswordLoginIsRestricted()
     {
         m_fixture = std::make_unique<ConsoleFixture>([this](config::ServerConfig &config) {
             configure(config);
-            config.passwordLoginOnlyFor = QStringList{u"admin@example.org"_s};
+            config.hasPasswordLogin = false;
+            config.emergencyUsers = QStringList{u"admin@example.org"_s};
         });
         m_fixture->window().begin();
         m_provider.behave({});

@@ -249,23 +249,19 @@ private Q_SLOTS:
         QVERIFY(fixture.session().isSignedIn());
     }
 
-    void setupOffersToRevokeApiTokens()
+    void setupSaysThatItWillRevokeApiTokens()
     {
         ConsoleFixture fixture;
         fixture.broker.makeToken(u"developer"_s);
         fixture.signIn(u"developer"_s);
         const QPointer<SecondFactorDialog> dialog = openFromMenu(fixture);
+        QTRY_VERIFY(textIn(dialog).contains(u"revoke your API tokens"_s));
         typeInto(dialog, u"password"_s, userPassword());
         clickOn(dialog, u"send"_s);
         const test::AuthenticatorApp app = appWithKeyOf(dialog);
         ConsoleFixture::child<QLineEdit>(dialog, u"code"_s)->setFocus();
         enterCode(dialog, app.code());
         QCOMPARE(storeCodesOf(dialog).size(), 10);
-        const auto *tokens = ConsoleFixture::child<QLabel>(dialog, u"tokens"_s);
-        QVERIFY2(tokens->text().contains(u"“of developer”"_s), qPrintable(tokens->text()));
-        clickOn(dialog, u"revokeTokens"_s);
-        QVERIFY(
-            ConsoleFixture::waitFor([&] { return tokens->text().contains(u"were revoked"_s); }));
         QCOMPARE(fixture.broker.count("api_tokens WHERE revoked_at IS NULL"), 0);
     }
 

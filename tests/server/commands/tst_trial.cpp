@@ -138,6 +138,7 @@ void TestTrial::invalidInputFailsWithoutCreatingFilesOrRoles_data()
         "is reserved for the approver");
     row("take over", usual + QStringList{u"--take-over"_s}, {}, 2, "needs a new database");
     row("short password", usual, {}, 2, "at least 12 characters", "short");
+    row("guessable password", usual, {}, 2, "too easy to guess", "password1234");
     row("production", usual, {{u"SB_ENV"_s, u"production"_s}}, 2, "Remove SB_ENV");
     row("other machines", usual, {{u"API_ADDR"_s, u":8080"_s}}, 2, "port on 127.0.0.1");
     row("port in use", usual, {{u"API_ADDR"_s, u"127.0.0.1:%1"_s.arg(m_otherProgram.serverPort())}},

@@ -55,8 +55,7 @@ private Q_SLOTS:
         row("scopes with commas", u"SB_OIDC_SCOPES"_s, u"openid,email"_s, u"SB_OIDC_SCOPES"_s);
         row("passwords for nobody", u"SB_PASSWORD_LOGIN"_s, u"false"_s,
             u"SB_PASSWORD_LOGIN_USERS"_s);
-        row("needless list", u"SB_PASSWORD_LOGIN_USERS"_s, u"ada@example.org"_s,
-            u"SB_PASSWORD_LOGIN_USERS"_s);
+        row("only emergency accounts", u"SB_PASSWORD_LOGIN_USERS"_s, u"ada@example.org"_s, {});
         row("ID that can change", u"SB_OIDC_EXTERNAL_ID_CLAIM"_s, u"email"_s,
             u"SB_OIDC_EXTERNAL_ID_CLAIM"_s);
         row("session too short", u"SB_OIDC_SESSION_MAX"_s, u"1s"_s, u"SB_OIDC_SESSION_MAX"_s);

@@ -198,6 +198,7 @@ void TestInvitations::onlyOneOfTwoConcurrentAcceptancesSucceeds()
 {
     BrokerFixture fixture(withPages);
     const QByteArray token = tokenIn(invite(fixture, u"ben@example.org"_s));
+    QCOMPARE(fixture.http->send(acceptance(token, "password1234")).error(), u"invalid_value"_s);
     const QByteArrayList passwords{"the first long password", "the second long password"};
     const std::vector<Reply> replies =
         fixture.http->sendAll({acceptance(token, passwords[0]), acceptance(token, passwords[1])});

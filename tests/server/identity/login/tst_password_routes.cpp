@@ -35,6 +35,8 @@ class TestPasswordRoutes : public QObject
 
 private Q_SLOTS:
     void passwordChangeEndsAllSessions();
+    void passwordChangeRevokesApiTokens();
+    void administratorCannotSetGuessablePassword();
     void invalidPasswordChangesAreRejected_data();
     void invalidPasswordChangesAreRejected();
     void guessingCurrentPasswordCausesLockout();
@@ -65,6 +67,40 @@ void TestPasswordRoutes::passwordChangeEndsAllSessions()
     QCOMPARE(fixture.count("audit_events WHERE metadata::text LIKE '%long password%'"), 0);
 }
 
+void TestPasswordRoutes::passwordChangeRevokesApiTokens()
+{
+    BrokerFixture fixture;
+    const QByteArray own = "Bearer " + fixture.makeToken(u"developer"_s);
+    const QByteArray colleagues = "Bearer " + fixture.makeToken(u"approver"_s);
+    const auto change = [&](const QByteArray &current) {
+        return fixture
+            .post(passwordPath, u"developer"_s, passwordBody(current, "another long password"))
+            .status;
+    };
+    QCOMPARE(change("wrong"), 401);
+    QCOMPARE(statusWith(fixture, own), 200);
+    QCOMPARE(change(BrokerFixture::password), 204);
+    QCOMPARE(statusWith(fixture, own), 401);
+    QCOMPARE(statusWith(fixture, colleagues), 200);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'auth.password' AND "
+                           "metadata->>'tokens_revoked' = '1'"),
+             1);
+}
+
+void TestPasswordRoutes::administratorCannotSetGuessablePassword()
+{
+    BrokerFixture fixture;
+    const QString path = u"/api/v1/users/%1/password"_s.arg(
+        fixture.idOf(u"developer"_s).toString(QUuid::WithoutBraces));
+    for (const Reply &reply :
+         {fixture.call("PUT", path, u"admin"_s, R"({"password":"password1234"})"),
+          fixture.post(u"/api/v1/users"_s, u"admin"_s,
+                       R"({"email":"new@example.org","password":"password1234"})")}) {
+        QCOMPARE(reply.status, 422);
+        QVERIFY2(reply.body.contains("too easy to guess"), reply.body.constData());
+    }
+}
+
 void TestPasswordRoutes::invalidPasswordChangesAreRejected_data()
 {
     QTest::addColumn<QByteArray>("body");
@@ -74,6 +110,8 @@ void TestPasswordRoutes::invalidPasswordChangesAreRejected_data()
     QTest::newRow("wrong current")
         << passwordBody("wrong", "another long password") << 401 << "/current_password"_ba;
     QTest::newRow("too short") << passwordBody(own, "short") << 422 << "/new_password"_ba;
+    QTest::newRow("easy to guess")
+        << passwordBody(own, "password1234") << 422 << "/new_password"_ba;
     QTest::newRow("the same") << passwordBody(own, own) << 422 << "/new_password"_ba;
     QTest::newRow("the e-mail") << passwordBody(own, "developer@example.org") << 422
                                 << "/new_password"_ba;

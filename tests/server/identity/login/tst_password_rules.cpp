@@ -10,10 +10,10 @@ using namespace sb::domain;
 
 namespace {
 
-bool passes(const QByteArray &password, PasswordStrength strength)
+bool passes(const QByteArray &password)
 {
     return checkPassword(core::SecretBytes::copyOf(password.toStdString()),
-                         u"ada.wojtkiewycz@qorvexa.example"_s, u"/password"_s, strength)
+                         u"ada.wojtkiewycz@qorvexa.example"_s, u"/password"_s)
         .has_value();
 }
 
@@ -29,18 +29,19 @@ private Q_SLOTS:
     {
         QTest::addColumn<QByteArray>("password");
         QTest::addColumn<bool>("valid");
-        QTest::newRow("12 characters") << "abcdefghijkl"_ba << true;
-        QTest::newRow("1,024 bytes") << QByteArray(1024, 'x') << true;
-        QTest::newRow("spaces count") << "a b c d e f "_ba << true;
-        QTest::newRow("12 of two bytes") << u"é"_s.repeated(12).toUtf8() << true;
-        QTest::newRow("bytes that are no text") << QByteArray(12, '\xff') << true;
-        QTest::newRow("beginning with the e-mail") << "ada@example.org1"_ba << true;
+        QTest::newRow("12 characters") << "xkqjvmzpwlrt"_ba << true;
+        QTest::newRow("1,024 bytes") << "xkqjvmzpwlrt"_ba.leftJustified(1024, 'x') << true;
+        QTest::newRow("spaces count") << "x q j v z w "_ba << true;
+        QTest::newRow("12 of two bytes") << u"жщфюэцбъыдлш"_s.toUtf8() << true;
+        QTest::newRow("bytes that are no text")
+            << QByteArray::fromHex("fff8fdc0fbf5c1fef6faf9f7") << true;
+        QTest::newRow("beginning with the e-mail") << "ada@example.org xkqjvmzp"_ba << true;
         QTest::newRow("empty") << QByteArray() << false;
-        QTest::newRow("11 characters") << "abcdefghijk"_ba << false;
-        QTest::newRow("11 of two bytes") << u"é"_s.repeated(11).toUtf8() << false;
+        QTest::newRow("11 characters") << "xkqjvmzpwlr"_ba << false;
+        QTest::newRow("11 of two bytes") << u"жщфюэцбъыдл"_s.toUtf8() << false;
         QTest::newRow("11 of four bytes") << u"🔑"_s.repeated(11).toUtf8() << false;
         QTest::newRow("only continuation bytes") << QByteArray(40, '\x80') << false;
-        QTest::newRow("1,025 bytes") << QByteArray(1025, 'x') << false;
+        QTest::newRow("1,025 bytes") << "xkqjvmzpwlrt"_ba.leftJustified(1025, 'x') << false;
         QTest::newRow("the e-mail") << "ada@example.org"_ba << false;
         QTest::newRow("the e-mail in another case") << "Ada@Example.ORG"_ba << false;
     }
@@ -61,7 +62,7 @@ private Q_SLOTS:
                 !checked.error().message.contains(QString::fromUtf8(password)));
     }
 
-    void guessablePasswordsAreRejectedOnlyInStrongMode_data()
+    void guessablePasswordsAreRejected_data()
     {
         QTest::addColumn<QByteArray>("password");
         QTest::addColumn<bool>("isStrong");
@@ -77,12 +78,11 @@ private Q_SLOTS:
         QTest::newRow("strong after a NUL byte") << "a\0xkqjvmzpwlrt"_ba << true;
     }
 
-    void guessablePasswordsAreRejectedOnlyInStrongMode()
+    void guessablePasswordsAreRejected()
     {
         QFETCH(QByteArray, password);
         QFETCH(bool, isStrong);
-        QVERIFY(passes(password, PasswordStrength::Any));
-        QCOMPARE(passes(password, PasswordStrength::Strong), isStrong);
+        QCOMPARE(passes(password), isStrong);
     }
 
     void strengthCheckTimeIsBoundedForLongPasswords()
@@ -90,7 +90,7 @@ private Q_SLOTS:
         const auto cpuTime = [](const QByteArray &password) {
             const std::clock_t start = std::clock();
             for (int round = 0; round < 5; ++round)
-                (void)passes(password, PasswordStrength::Strong);
+                (void)passes(password);
             return std::clock() - start;
         };
         // Without a limit, the long one costs about 250 times as much.

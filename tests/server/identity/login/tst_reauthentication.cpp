@@ -405,13 +405,17 @@ void TestReauthentication::unlinkedIdentityOrInvalidProviderCodeIsRejected()
 void TestReauthentication::passwordCannotReauthenticateProviderSession()
 {
     ProviderFixture fixture;
+    fixture.adjust = [](config::ServerConfig &config) {
+        config.emergencyUsers = QStringList{u"developer@example.org"_s};
+    };
+    fixture.restart();
     fixture.provider.behave(
         {.person = {{u"sub"_s, u"dev-1"_s}, {u"email"_s, u"developer@example.org"_s}}});
     const QString code = valueIn(fixture.logIn(), u"code"_s);
     const Reply session =
         fixture.exchange(code, ProviderFixture::verifier, BrokerFixture::password);
     QCOMPARE(session.status, 200);
-    // The account keeps its password.
+    // An emergency account keeps its password login.
     QVERIFY(!fixture.broker().login(u"developer"_s).isEmpty());
     const Reply proof = fixture.broker().http->send(
         {.method = "POST",

@@ -98,15 +98,6 @@ private Q_SLOTS:
                 .toObject();
         QCOMPARE(grant.value("from_group"_L1), QJsonValue(true));
 
-        // The groups are not in the token, or the user info failed.
-        QJsonObject many = member(u"ada"_s, std::nullopt);
-        many.insert(u"_claim_names"_s, QJsonObject{{u"groups"_s, u"src1"_s}});
-        (void)m_fixture->sessionOf(many);
-        QCOMPARE(rolesOf(u"ada"_s), u"developer*"_s);
-        m_fixture->provider.behave(
-            {.person = member(u"ada"_s, std::nullopt), .breaksUserInfo = true});
-        QCOMPARE(m_fixture->exchange(test::valueIn(m_fixture->logIn(), u"code"_s)).status, 200);
-        QCOMPARE(rolesOf(u"ada"_s), u"developer*"_s);
         // Keycloak and Entra ID leave the claim out for somebody without groups.
         (void)m_fixture->sessionOf(member(u"ada"_s, std::nullopt));
         QCOMPARE(rolesOf(u"ada"_s), QString());
@@ -117,6 +108,16 @@ private Q_SLOTS:
             1);
         QCOMPARE(take(approver), 204);
         QCOMPARE(take(approver), 404);
+    }
+
+    void loginFailsIfUserInfoIsNeededButUnavailable()
+    {
+        m_fixture->provider.behave(
+            {.person = member(u"ada"_s, std::nullopt), .breaksUserInfo = true});
+        QCOMPARE(test::valueIn(m_fixture->logIn(), u"error"_s), u"provider_away"_s);
+        m_fixture->provider.behave(
+            {.person = member(u"ada"_s, QStringList{}), .breaksUserInfo = true});
+        QCOMPARE(m_fixture->exchange(test::valueIn(m_fixture->logIn(), u"code"_s)).status, 200);
     }
 
     void directGrantsSurviveLeavingGroup()

@@ -416,7 +416,8 @@ private Q_SLOTS:
     void passwordLoginCanBeLimitedToEmergencyAccounts()
     {
         m_fixture->adjust = [](config::ServerConfig &config) {
-            config.passwordLoginOnlyFor = QStringList{u"admin@example.org"_s};
+            config.hasPasswordLogin = false;
+            config.emergencyUsers = QStringList{u"admin@example.org"_s};
         };
         m_fixture->restart();
         const auto login = [&](const QByteArray &name, const QByteArray &password) {
@@ -457,7 +458,8 @@ private Q_SLOTS:
     {
         broker().addUser(u"rescue"_s);
         m_fixture->adjust = [](config::ServerConfig &config) {
-            config.passwordLoginOnlyFor = QStringList{u"rescue@example.org"_s};
+            config.hasPasswordLogin = false;
+            config.emergencyUsers = QStringList{u"rescue@example.org"_s};
             config.providerLogin.linksVerifiedEmail = true;
         };
         m_fixture->restart();

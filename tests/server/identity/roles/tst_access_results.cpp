@@ -414,17 +414,6 @@ private Q_SLOTS:
         QCOMPARE(call("PUT", path, R"({"enabled":true})", u"desk"_s).error(), u"escalation"_s);
     }
 
-    void reportWarnsAboutTokensThatCanOutlastGroupMembership()
-    {
-        give("leads", "approver");
-        logInAsLead();
-        broker().sql("INSERT INTO api_tokens (user_id, name, token_hash, expires_at) VALUES ('" +
-                     kim() + "', 't', sha256('t'), now() + interval '1 day')");
-        QVERIFY(linesOf(report()[u"warnings"]).contains(u"API token and roles from groups: “kim@"));
-        provisionKim();
-        QCOMPARE(linesOf(report()[u"warnings"]), QString());
-    }
-
     void groupGrantAndAccessReportShowKnownMemberCount()
     {
         logInAsLead();
@@ -586,22 +575,16 @@ private Q_SLOTS:
         QCOMPARE(linesOf(report()[u"warnings"]), QString());
         broker().sql("UPDATE users SET password_hash = (SELECT max(password_hash) FROM users) "
                      "WHERE email = 'kim@corp.example'");
-        QCOMPARE(call("GET", "/reports/access").body.count(R"("password_keeps_role":true)"), 1);
-        const QByteArray exports = "audit_events WHERE action = 'report.access'";
-        const int before = broker().count(exports);
-        const QJsonValue brief = call("GET", "/reports/access?only_warnings=true").json();
-        QVERIFY(linesOf(brief[u"warnings"]).contains(u"“kim@corp.example”"));
-        QCOMPARE(brief[u"items"].toArray().size(), 0);
-        QCOMPARE(broker().count(exports), before);
+        const auto flagged = [&] {
+            return call("GET", "/reports/access").body.count(R"("password_keeps_role":true)");
+        };
+        QCOMPARE(flagged(), 0);
 
         m_fixture->adjust = [](config::ServerConfig &config) {
-            config.passwordLoginOnlyFor = QStringList{u"admin@example.org"_s};
+            config.emergencyUsers = QStringList{u"kim@corp.example"_s};
         };
         m_fixture->restart();
-        const Reply without = call("GET", "/reports/access");
-        QCOMPARE(without.status, 200);
-        QVERIFY(!without.body.contains(R"("password_keeps_role":true)"));
-        QCOMPARE(linesOf(without.json()[u"warnings"]), QString());
+        QCOMPARE(flagged(), 1);
     }
 };
 

@@ -510,8 +510,9 @@ private Q_SLOTS:
         const auto before = m_fixture->adjust;
         m_fixture->adjust = [=](config::ServerConfig &config) {
             before(config);
-            config.passwordLoginOnlyFor = QStringList{
-                u"emergency@corp.example"_s, u"rescue@corp.example"_s, u"gone@corp.example"_s};
+            config.hasPasswordLogin = false;
+            config.emergencyUsers = QStringList{u"emergency@corp.example"_s,
+                                                u"rescue@corp.example"_s, u"gone@corp.example"_s};
         };
         m_fixture->restart();
         for (const Reply &reply :

@@ -120,7 +120,7 @@ class TestSecondFactor : public QObject
 
 private Q_SLOTS:
     void loginNeedsACode();
-    void enablingSecondFactorReturnsActiveApiTokens();
+    void enablingSecondFactorRevokesApiTokens();
     void codeWorksOnce();
     void recoveryCodesWorkOnce();
     void wrongPasswordDoesNotRevealSecondFactorOrConsumeCodes();
@@ -181,23 +181,24 @@ void TestSecondFactor::loginNeedsACode()
 }
 
 /// Somebody who knew only the password may have created one.
-void TestSecondFactor::enablingSecondFactorReturnsActiveApiTokens()
+void TestSecondFactor::enablingSecondFactorRevokesApiTokens()
 {
     BrokerFixture fixture;
     const QByteArray token = fixture.makeToken(u"developer"_s);
-    fixture.makeToken(u"developer"_s);
-    fixture.makeToken(u"approver"_s);
-    fixture.sql(
-        "UPDATE api_tokens SET name = 'over', expires_at = now() WHERE id = (SELECT id FROM "
-        "api_tokens WHERE name = 'of developer' ORDER BY created_at DESC LIMIT 1)");
+    const QByteArray colleagues = fixture.makeToken(u"approver"_s);
     const QJsonObject made = fixture.post(factorPath, u"developer"_s, ownPassword()).object();
     const AuthenticatorApp app(made.value("secret"_L1).toString());
-    const Reply enabled = fixture.post(confirmPath, u"developer"_s, codeBody(app.code()));
-    const QJsonArray named = enabled.object().value("api_tokens"_L1).toArray();
-    QCOMPARE(named.size(), 1);
-    QCOMPARE(named[0][u"name"], QJsonValue(u"of developer"_s));
-    QCOMPARE(fixture.http->send({.path = u"/api/v1/users/me"_s, .headers = bearer(token)}).status,
-             200);
+    const auto statusWith = [&](const QByteArray &credential) {
+        return fixture.http->send({.path = u"/api/v1/users/me"_s, .headers = bearer(credential)})
+            .status;
+    };
+    QCOMPARE(statusWith(token), 200);
+    QCOMPARE(fixture.post(confirmPath, u"developer"_s, codeBody(app.code())).status, 200);
+    QCOMPARE(statusWith(token), 401);
+    QCOMPARE(statusWith(colleagues), 200);
+    QCOMPARE(fixture.value("SELECT metadata->>'tokens_revoked' FROM audit_events WHERE action = "
+                           "'second_factor.enable'"),
+             u"1"_s);
 }
 
 void TestSecondFactor::codeWorksOnce()

@@ -175,7 +175,7 @@ private Q_SLOTS:
         QCOMPARE(bench.broker.count("api_tokens"), 0);
     }
 
-    void onlyLegacyTrustsAcceptOutsiderTriggeredRunsByDefault()
+    void everyTrustRefusesOutsiderTriggeredRunsByDefault()
     {
         Bench bench(m_issuer);
         QCOMPARE(bench.add().status, 201);
@@ -186,8 +186,9 @@ private Q_SLOTS:
                  u"deploy|event_name|This run was started by the “pull_request_target” event, "
                  u"which outsiders can trigger. To allow it, add a trust with the claim "
                  u"event_name=pull_request_target."_s);
-        bench.broker.sql("UPDATE user_trusts SET refuses_outsiders = DEFAULT");
-        QCOMPARE(bench.logInWith(token).status, 200);
+        // This is how version 0.4.0 stored its trusts.
+        bench.broker.sql("UPDATE user_trusts SET refuses_outsiders = false");
+        QCOMPARE(bench.logInWith(token).status, 401);
     }
 
     void issuerWithoutBrowserLoginEndpointIsAccepted()

@@ -178,21 +178,6 @@ private Q_SLOTS:
         }
     }
 
-    void onlyLegacyGithubTrustsAreFlaggedAsOpenToOutsiders()
-    {
-        QVERIFY(api::isOpenToOutsiders(trustWith("{'repository_id':['1']}")));
-        QVERIFY(api::isOpenToOutsiders(trustWith("{'sub':['repo:a/b:ref:refs/heads/main']}")));
-        QVERIFY(
-            !api::isOpenToOutsiders(trustWith("{'repository_id':['1'],'event_name':['push']}")));
-        QVERIFY(api::isOpenToOutsiders(
-            trustWith("{'repository_id':['1'],'event_name':['push','pull_request*']}")));
-        api::Trust trust = trustWith("{'sub':['a']}");
-        QVERIFY(!api::isOpenToOutsiders(trust));
-        trust.issuer = u"https://token.actions.githubusercontent.com"_s;
-        QVERIFY(api::isOpenToOutsiders(trust));
-        QVERIFY(!api::isOpenToOutsiders(domain::checkTrust(trust).value()));
-    }
-
     void pipelineTextDescribesRunAndWhoStartedIt()
     {
         const auto textOf = [](const QByteArray &token) {

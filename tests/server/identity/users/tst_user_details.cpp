@@ -181,8 +181,9 @@ void TestUserDetails::emailOfLinkedUserIsEditableOnlyWhenDisabled()
 void TestUserDetails::emergencyAccountEmailMustStayInPasswordLoginList()
 {
     BrokerFixture fixture([](config::ServerConfig &config) {
-        config.passwordLoginOnlyFor = QStringList{u"admin@example.org"_s, u"nobody@example.org"_s,
-                                                  u"emergency@example.org"_s};
+        config.hasPasswordLogin = false;
+        config.emergencyUsers = QStringList{u"admin@example.org"_s, u"nobody@example.org"_s,
+                                            u"emergency@example.org"_s};
     });
     const QUuid user = fixture.idOf(u"nobody"_s);
     const Reply refused = edit(fixture, u"admin"_s, user, R"({"email":"other@example.org"})");
