@@ -166,7 +166,8 @@ struct ServiceSet
                                       config.providerLogin.sessionCheck};
     services::SessionService oidcSessions{
         unitOfWork, jwt, clock, std::min(config.tokenLifetime, config.providerLogin.maxSessionAge)};
-    services::IdentityAdmin identities{unitOfWork, provider.settings().issuer};
+    services::IdentityAdmin identities{unitOfWork, provider.settings().issuer,
+                                       config.emergencyUsers};
     services::GroupRoleAdmin groupRoles{unitOfWork};
     services::ScimTokens scimTokens{unitOfWork, random, failedAttempts};
     services::ScimUsers scimUsers;
@@ -176,7 +177,7 @@ struct ServiceSet
     services::UserDetailsAdmin userDetailsAdmin;
     services::InvitationAdmin invitationAdmin;
     services::InvitationLinks invitationLinks{unitOfWork, fingerprints};
-    services::TokenAdmin tokenAdmin{unitOfWork, random};
+    services::TokenAdmin tokenAdmin{unitOfWork, random, passwordLogins.hasProvider};
     services::TrustAdmin trustAdmin{unitOfWork, !config.publicUrl.isEmpty()};
     services::TrustLogin trustLogin{{.unitOfWork = unitOfWork,
                                      .failedAttempts = failedAttempts,

@@ -8,6 +8,7 @@
 #include "server/platform/common/not_found.h"
 #include "server/platform/common/permission_rules.h"
 #include "server/platform/crypto/agent_secret.h"
+#include "server/platform/transactions/caller_repository.h"
 #include "server/platform/transactions/current_actor.h"
 #include "shared/core/timestamp_text.h"
 #include "shared/core/uuid_text.h"
@@ -42,6 +43,17 @@ core::Error onlyItself()
 {
     return {.code = ErrorCode::Forbidden,
             .message = u"An API token can only revoke itself. Log in to revoke other tokens."_s};
+}
+
+/// A session can outlast the time for which a login keeps its owner's tokens active.
+Result<void> checkOwnerIsPresent(Transaction &tx, const QUuid &tokenId)
+{
+    const auto owner = storage::callers::findByTokenId(tx, tokenId);
+    if (!owner || !owner->mayHaveLeft)
+        return {};
+    return failure(ErrorCode::Forbidden,
+                   u"A new API token would be inactive because you have not logged in for 7 days. "
+                   u"Log in again, then create the token."_s);
 }
 
 } // namespace
@@ -115,6 +127,8 @@ Result<MadeToken> TokenAdmin::add(const domain::CallContext &call, const QUuid &
         storage::api_tokens::insert(
             tx, {.id = id, .userId = userId, .name = *name, .permissions = *permissions},
             crypto::hashApiToken(secret.view()), wanted.lifetimeSeconds);
+        if (const auto present = checkOwnerIsPresent(tx, id); m_hasProvider && !present)
+            return failure(present);
         ApiToken made = storage::api_tokens::find(tx, id).value();
         AuditEvent event = eventOf(u"token.create"_s, made);
         event.metadata.insert(u"expires_at"_s, QString::fromLatin1(core::toTextTs(made.expiresAt)));

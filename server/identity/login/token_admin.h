@@ -30,15 +30,17 @@ permissionsOfNewToken(storage::Transaction &tx, const domain::Caller &maker, con
 class TokenAdmin
 {
 public:
-    /// Both must outlive this object.
-    TokenAdmin(const UnitOfWork &unitOfWork, crypto::RandomSource &random)
-        : m_unitOfWork(unitOfWork), m_random(random)
+    /// The references must outlive this object. `hasProvider` is true if an identity provider is
+    /// configured.
+    TokenAdmin(const UnitOfWork &unitOfWork, crypto::RandomSource &random, bool hasProvider)
+        : m_unitOfWork(unitOfWork), m_random(random), m_hasProvider(hasProvider)
     {}
 
     /// Creates a token. If no permissions are listed, it gets its owner's current permissions, but
     /// none that the owner is granted later. Returns InvalidValue for an invalid name, lifetime or
     /// permission. Returns Escalation if the caller doesn't hold a listed permission globally or,
-    /// for a service account, if domain::checkMayTakeOver fails.
+    /// for a service account, if domain::checkMayTakeOver fails. Returns Forbidden if the token
+    /// would be inactive until its owner logs in again.
     [[nodiscard]] core::Result<MadeToken> add(const domain::CallContext &call, const QUuid &userId,
                                               const api::NewApiToken &token) const;
     /// Lists the tokens that are not revoked, oldest first.
@@ -63,6 +65,7 @@ private:
 
     const UnitOfWork &m_unitOfWork;
     crypto::RandomSource &m_random;
+    bool m_hasProvider;
 };
 
 } // namespace sb::services

@@ -23,6 +23,13 @@ core::Failure notLinked()
     return failure(ErrorCode::NotFound, u"This user is not linked to the identity provider."_s);
 }
 
+core::Failure wouldLoseEmergencyPassword()
+{
+    return failure(ErrorCode::WrongState,
+                   u"This is an emergency account, and linking it would remove its password. "
+                   u"Remove it from SB_PASSWORD_LOGIN_USERS and restart the server first."_s);
+}
+
 } // namespace
 
 Result<api::UserIdentity> IdentityAdmin::get(const QUuid &userId) const
@@ -45,7 +52,8 @@ QStringList IdentityAdmin::warningsFor(const domain::Caller &user) const
         return {};
     return {u"You are in too many groups to fit in the identity provider's token, so your roles "
             u"from groups are suspended, except for groups reported by SCIM. Ask an administrator "
-            u"to %1, then log in again."_s.arg(domain::tooManyGroupsFix)};
+            u"to %1. After that, your next login will restore your roles."_s.arg(
+                domain::tooManyGroupsFix)};
 }
 
 Result<api::AccessResponse> IdentityAdmin::link(const domain::CallContext &call,
@@ -83,6 +91,8 @@ Result<api::AccessResponse> IdentityAdmin::link(const domain::CallContext &call,
             if (before && before->subject == subject)
                 return MaybeAudited<api::AccessResponse>{.value =
                                                              responseToRemoval(tx, call, describe)};
+            if (m_accounts.isForEmergencies(user->user))
+                return wouldLoseEmergencyPassword();
             int ended = 0;
             std::vector<AuditEvent> events;
             if (before && storage::user_identities::remove(tx, m_issuer, userId)) {

@@ -13,8 +13,9 @@ class IdentityAdmin
 {
 public:
     /// `unitOfWork` must outlive this object. `issuer` is empty without an identity provider.
-    IdentityAdmin(const UnitOfWork &unitOfWork, QString issuer)
-        : m_unitOfWork(unitOfWork), m_issuer(std::move(issuer)), m_accounts(AccountRules{})
+    IdentityAdmin(const UnitOfWork &unitOfWork, QString issuer, QStringList emergencyUsers)
+        : m_unitOfWork(unitOfWork), m_issuer(std::move(issuer)),
+          m_accounts(AccountRules{.emergencyUsers = std::move(emergencyUsers)})
     {}
 
     /// Returns NotFound if the user is unknown or isn't linked.
@@ -23,9 +24,9 @@ public:
     [[nodiscard]] QStringList warningsFor(const domain::Caller &user) const;
     /// Links the user to the person with this subject, who can then log in as the user. Any
     /// existing link is replaced, which ends the user's sessions. Returns NotFound for an unknown
-    /// user, Conflict if the person is linked to another user, WrongState for a service account or
-    /// if there is no identity provider, Forbidden for the caller's own account, and Escalation if
-    /// domain::checkMayTakeOver fails.
+    /// user, Conflict if the person is linked to another user, WrongState for a service or
+    /// emergency account or if there is no identity provider, Forbidden for the caller's own
+    /// account, and Escalation if domain::checkMayTakeOver fails.
     [[nodiscard]] core::Result<api::AccessResponse>
     link(const domain::CallContext &call, const QUuid &userId, const QString &subject) const;
     /// Removes the link and ends the user's sessions. Returns NotFound if there is no link, and

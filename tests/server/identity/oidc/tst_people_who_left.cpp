@@ -171,6 +171,28 @@ private Q_SLOTS:
         QCOMPARE(callWith(token).status, 200);
     }
 
+    void tokenThatWouldBeInactiveIsNotCreated()
+    {
+        const QString path = contract::pathOf(routes::userTokens, broker().idOf(u"approver"_s));
+        const auto create = [&] {
+            return broker().post(path, u"approver"_s,
+                                 R"({"name":"laptop","expires_in_seconds":3600})");
+        };
+        // This session stays open throughout the test.
+        QVERIFY(!broker().tokenOf(u"approver"_s).isEmpty());
+        link(u"approver"_s);
+        moveLoginsBack("8 days");
+        const Reply refused = create();
+        QCOMPARE(refused.error(), u"forbidden"_s);
+        QVERIFY2(refused.body.contains("Log in again"), refused.body.constData());
+        QCOMPARE(broker().count("api_tokens"), 0);
+
+        QCOMPARE(m_fixture->sessionOf(claimsOf(u"approver"_s)).status, 200);
+        const Reply created = create();
+        QCOMPARE(created.status, 201);
+        QCOMPARE(callWith(created.object().value("token"_L1).toString().toLatin1()).status, 200);
+    }
+
     void tokensOfUnlinkedAndServiceAccountsNeedNoLogin()
     {
         const QByteArray personal = broker().makeToken(u"developer"_s);
@@ -201,6 +223,7 @@ private Q_SLOTS:
         moveLoginsBack("35 days");
         restartWith([](config::ServerConfig &config) { config.providerLogin.client = {}; });
         QCOMPARE(callWith(token).status, 200);
+        QCOMPARE(callWith(broker().makeToken(u"approver"_s)).status, 200);
         QCOMPARE(logIn("approver").status, 200);
     }
 
@@ -217,6 +240,20 @@ private Q_SLOTS:
                  200);
         // The list doesn't turn off passwords for unlinked accounts.
         QCOMPARE(logIn("developer").status, 200);
+    }
+
+    void administratorCannotLinkEmergencyAccount()
+    {
+        restartWith([](config::ServerConfig &config) {
+            config.emergencyUsers = QStringList{u"approver@example.org"_s};
+        });
+        const Reply refused = broker().call(
+            "PUT", contract::pathOf(routes::userIdentity, broker().idOf(u"approver"_s)), u"admin"_s,
+            R"({"subject":"approver"})");
+        QCOMPARE(refused.error(), u"wrong_state"_s);
+        QVERIFY2(refused.body.contains("SB_PASSWORD_LOGIN_USERS"), refused.body.constData());
+        QCOMPARE(broker().count("user_identities"), 0);
+        QCOMPARE(logIn("approver").status, 200);
     }
 
     void rolesAreSuspendedWhileGroupsDoNotFitInToken()
