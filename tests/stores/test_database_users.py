@@ -538,6 +538,8 @@ class InOpenBaoWithMariaDb(WithOpenBao, AnyDatabaseTests, unittest.TestCase):
             done = run(["bash", "-c", procedure + MYSQL_USER], self.environment("admin") | database.owner, code=None)
             return done.returncode, done.stderr, database.sql("SELECT user FROM mysql.user WHERE user IN ('openbao', 'privilege_check')")
 
+        # An attempt whose test login failed leaves this user behind.
+        database.sql("CREATE USER privilege_check IDENTIFIED BY 'Aa1-password'")
         code, errors, users = set_up(MYSQL_PROCEDURE)
         self.assertEqual((code, users), (1, ""), errors)
         self.assertIn("ERROR 1095", errors)
