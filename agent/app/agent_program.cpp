@@ -73,7 +73,7 @@ For locked secrets:
 To check a settings file for typos without starting the agent:
   --check-env-file FILE            Check its lines, names and values, and the stores file.
                                    Use - for standard input
-  --syntax-only                    Only check that each line is NAME=value or a comment
+  --syntax-only                    Only report lines that would be silently ignored
 
 Exit codes: 0 stopped on request, 1 failure, 2 invalid command line or settings.
 )"_s;
@@ -163,7 +163,8 @@ int checkEnvFile(const QString &path, bool isSyntaxOnly)
     const bool isPiped = path == "-"_L1;
     const auto content = isPiped ? settingsFromStandardInput() : process::readSettingsFile(path);
     QStringList problems =
-        content ? process::settingsFileProblems(*content, isPiped ? u"the settings file"_s : path)
+        content ? process::settingsFileProblems(*content, isPiped ? u"the settings file"_s : path,
+                                                settingNames())
                 : QStringList{content.error().message};
     if (content && !isSyntaxOnly)
         problems += readAgentConfig(process::environmentIn(*content)).typos;

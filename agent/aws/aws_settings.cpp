@@ -32,8 +32,8 @@ aws::Settings readAwsService(SettingSource &settings, const QString &regionSetti
         settings.addProblem(regionSetting,
                             u"is “auto”, but no region is set in AWS_REGION or the AWS profile"_s);
     else if (!form.match(aws.region).hasMatch())
-        settings.addProblem(isAutomatic ? u"AWS_REGION"_s : regionSetting,
-                            u"must be a region such as eu-central-1"_s);
+        settings.addMalformed(isAutomatic ? u"AWS_REGION"_s : regionSetting,
+                              u"must be a region such as eu-central-1"_s);
     const bool isIsolated =
         aws.region.startsWith("us-iso"_L1) || aws.region.startsWith("eu-iso"_L1);
     if (isIsolated && aws.endpoint.isEmpty())
@@ -54,7 +54,7 @@ ParameterSettings readParameterStore(SettingSource &settings, bool mayBePlain)
     const QString keySetting = u"SB_AWS_PARAMS_KMS_KEY"_s;
     const QString key = settings.text(keySetting).value_or(QString());
     if (!keyForm.match(key).hasMatch())
-        settings.addProblem(keySetting, u"must be a KMS key ID, ARN or alias, like alias/shop"_s);
+        settings.addMalformed(keySetting, u"must be a KMS key ID, ARN or alias, like alias/shop"_s);
     return {.aws = readAwsService(settings, u"SB_AWS_PARAMS_REGION"_s, u"SB_AWS_PARAMS_ENDPOINT"_s,
                                   mayBePlain),
             .kmsKey = key};

@@ -106,7 +106,7 @@ AzureSettings readAzure(SettingSource &settings, bool mayBePlain)
     if (azure.vault.isEmpty())
         return azure;
     if (azure.vault.path().size() > 1)
-        settings.addProblem(
+        settings.addMalformed(
             u"SB_AZURE_VAULT_URL"_s,
             u"must be a URL without a path, such as https://shop.vault.azure.net"_s);
     readAzureLogin(settings, mayAskMachine, mayBePlain, azure);

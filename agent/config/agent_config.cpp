@@ -163,8 +163,11 @@ void readIdentity(SettingSource &settings, AgentConfig &config)
         return;
     }
     const auto uuid = core::uuidFromText(id.value_or(QString()));
-    if (!uuid)
-        settings.addProblem(u"SB_AGENT_ID"_s, u"must be the agent's UUID"_s);
+    const QString idRule = u"must be the agent's UUID"_s;
+    if (!id)
+        settings.addProblem(u"SB_AGENT_ID"_s, idRule);
+    else if (!uuid)
+        settings.addMalformed(u"SB_AGENT_ID"_s, idRule);
     config.agentId = uuid.value_or(QUuid());
     if (config.agentSecret.isEmpty()) {
         settings.addProblem(u"SB_AGENT_SECRET"_s, u"must be set together with SB_AGENT_ID"_s);
@@ -193,8 +196,8 @@ void readKey(SettingSource &settings, AgentConfig &config)
         std::string_view(encoded.constData(), static_cast<std::size_t>(encoded.size())));
     core::wipe(encoded);
     if (!key || key->size() != keyBytes)
-        settings.addProblem(u"SB_AGENT_PRIVATE_KEY"_s,
-                            u"must be exactly 32 bytes, base64-encoded"_s);
+        settings.addMalformed(u"SB_AGENT_PRIVATE_KEY"_s,
+                              u"must be exactly 32 bytes, base64-encoded"_s);
     else
         config.privateKey = std::move(*key);
 }
@@ -205,7 +208,7 @@ void readCadence(SettingSource &settings, AgentConfig &config)
                               .value_or(process::ListenAddress{
                                   .host = QHostAddress(QHostAddress::LocalHost), .port = 8090});
     if (!config.localAddress.isLoopback())
-        settings.addProblem(u"SB_LOCAL_ADDR"_s, u"must be a loopback address"_s);
+        settings.addMalformed(u"SB_LOCAL_ADDR"_s, u"must be a loopback address"_s);
     config.metricsAddress = settings.address(u"SB_AGENT_METRICS_ADDR"_s);
     config.heartbeatInterval =
         settings.duration(u"SB_HEARTBEAT_INTERVAL"_s, config.heartbeatInterval, 100ms, 10min);
@@ -268,11 +271,9 @@ void checkSharedNames(SettingSource &settings, const AgentConfig &config)
     }
 }
 
-} // namespace
-
-AgentReading readAgentConfig(const QProcessEnvironment &environment)
+/// Reads all settings. The problems stay in `settings`.
+AgentReading readSettings(SettingSource &settings, const QProcessEnvironment &environment)
 {
-    SettingSource settings(environment);
     AgentReading reading;
     AgentConfig &config = reading.config;
     const bool mayBePlain = settings.flag(u"SB_INSECURE_TRANSPORT"_s, false);
@@ -292,6 +293,15 @@ AgentReading readAgentConfig(const QProcessEnvironment &environment)
     checkNames(settings, config);
     checkSharedNames(settings, config);
     reading.proxy = outbound::readProxy(settings);
+    return reading;
+}
+
+} // namespace
+
+AgentReading readAgentConfig(const QProcessEnvironment &environment)
+{
+    SettingSource settings(environment);
+    AgentReading reading = readSettings(settings, environment);
     const QStringList unknown = settings.unknownNames();
     reading.problems = settings.problems() + unknown;
     reading.typos = settings.malformed() + unknown;
@@ -300,6 +310,16 @@ AgentReading readAgentConfig(const QProcessEnvironment &environment)
     reading.problems.removeDuplicates();
     reading.warnings.removeDuplicates();
     return reading;
+}
+
+QStringList settingNames()
+{
+    // With an ID, the default identity files aren't opened.
+    QProcessEnvironment environment;
+    environment.insert(u"SB_AGENT_ID"_s, u"none"_s);
+    SettingSource settings(environment);
+    readSettings(settings, environment);
+    return settings.knownNames();
 }
 
 AgentReading readKeyConfig(const QProcessEnvironment &environment)

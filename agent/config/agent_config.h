@@ -76,6 +76,9 @@ struct AgentReading
 
 [[nodiscard]] AgentReading readAgentConfig(const QProcessEnvironment &environment);
 
+/// Returns the names of the agent's settings. Opens no file.
+[[nodiscard]] QStringList settingNames();
+
 /// Reads only the settings of the private key.
 [[nodiscard]] AgentReading readKeyConfig(const QProcessEnvironment &environment);
 

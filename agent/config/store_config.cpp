@@ -26,8 +26,8 @@ void readKubernetes(SettingSource &settings, bool mayBePlain, KubernetesSettings
     for (const QString &name : names.split(u',', Qt::SkipEmptyParts)) {
         kubernetes.namespaces.append(name.trimmed());
         if (!api::isKubernetesNamespace(kubernetes.namespaces.last()))
-            settings.addProblem(u"SB_KUBERNETES_NAMESPACES"_s,
-                                u"must be a comma-separated list of namespaces"_s);
+            settings.addMalformed(u"SB_KUBERNETES_NAMESPACES"_s,
+                                  u"must be a comma-separated list of namespaces"_s);
     }
     const QString refusal = u"SB_KUBERNETES_REFUSE_OTHER_NAMESPACES"_s;
     kubernetes.refusesOtherNamespaces = settings.flag(refusal, false);
@@ -111,7 +111,7 @@ void readStores(SettingSource &settings, bool mayBePlain, StoreSettings &stores,
     if (!stores.clusterName.isEmpty() &&
         (stores.clusterName.toUtf8().size() > maxClusterNameLength ||
          !isListable(stores.clusterName)))
-        settings.addProblem(
+        settings.addMalformed(
             u"SB_CLUSTER_NAME"_s,
             u"must be 1 to %1 bytes, with no control characters"_s.arg(maxClusterNameLength));
     readFileRoot(settings, stores.fileRoot);

@@ -32,18 +32,12 @@ QString atLineOf(const codec::YamlFile &file, const QString &pointer, const QStr
     return u"line %1: %2"_s.arg(QString::number(codec::lineOf(file.lines, pointer)), what);
 }
 
-/// Returns a top-level key that has no effect, or a null string. A mapping has an effect if the
-/// stores merge it in, so each of its keys must occur in one of them.
-QString strayKeyIn(const QJsonObject &root)
+/// Returns a top-level key that has no effect, or a null string. Keys other than `stores` can only
+/// have one through an alias.
+QString strayKeyIn(const codec::YamlFile &file)
 {
-    QStringList used;
-    for (const QJsonValue store : root["stores"_L1].toArray())
-        used += store.toObject().keys();
-    const auto isUsed = [&](const QString &key) { return used.contains(key); };
-    for (const QString &name : root.keys()) {
-        const bool isMerged =
-            root[name].isObject() && std::ranges::all_of(root[name].toObject().keys(), isUsed);
-        if (name != "stores"_L1 && !isMerged)
+    for (const QString &name : file.value.toObject().keys()) {
+        if (name != "stores"_L1 && !file.aliasedKeys.contains(name))
             return name;
     }
     return {};
@@ -66,7 +60,7 @@ core::Result<std::vector<StoreEntry>> entriesIn(const codec::YamlFile &file)
     if (list.isEmpty() || list.size() > maxStores)
         return fault(u"/stores"_s,
                      u"The file must contain a “stores” list with 1 to 100 entries."_s);
-    if (const QString stray = strayKeyIn(file.value.toObject()); !stray.isNull())
+    if (const QString stray = strayKeyIn(file); !stray.isNull())
         return fault(core::jsonPointer({}, stray),
                      u"%1 is outside the “stores” list, so it does not apply to any store. Move "
                      u"it into an entry, or remove it."_s.arg(core::quoted(stray)));
@@ -138,12 +132,16 @@ StoreSettings storeFrom(SettingSource &settings, const StoreEntry &entry,
     SettingSource own(environmentOf(entry, shared));
     StoreSettings store;
     readStores(own, mayBePlain, store, warnings);
+    const QString inStore = u"has an error in store %1. "_s.arg(core::quoted(entry.name));
     const auto fault = [&](const QString &what) {
-        settings.addProblem(storesFile,
-                            u"has an error in store %1. %2"_s.arg(core::quoted(entry.name), what));
+        settings.addMalformed(storesFile, inStore + what);
     };
-    for (const QString &problem : own.problems())
-        fault(problem);
+    for (const QString &problem : own.problems()) {
+        if (own.malformed().contains(problem))
+            fault(problem);
+        else
+            settings.addProblem(storesFile, inStore + problem);
+    }
     for (const auto &[name, value] : entry.settings) {
         if (!own.hasRead(name))
             fault(u"%1 is not a valid setting for this store.%2"_s.arg(core::quoted(name),

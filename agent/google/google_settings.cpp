@@ -19,14 +19,15 @@ void readGoogleLocations(SettingSource &settings, GoogleSettings &google)
     google.location = settings.text(u"SB_GCP_LOCATION"_s).value_or(QString());
     if (!google.location.isEmpty() &&
         (!form.match(google.location).hasMatch() || google.location == "global"_L1))
-        settings.addProblem(u"SB_GCP_LOCATION"_s,
-                            u"must be a location such as europe-west3, or empty for global "
-                            "secrets"_s);
+        settings.addMalformed(u"SB_GCP_LOCATION"_s,
+                              u"must be a location such as europe-west3, or empty for global "
+                              "secrets"_s);
     const QString replicas = settings.text(u"SB_GCP_REPLICAS"_s).value_or(QString());
     for (const QString &replica : replicas.split(u',', Qt::SkipEmptyParts))
         google.replicas.append(replica.trimmed());
     if (google.replicas.filter(form) != google.replicas)
-        settings.addProblem(u"SB_GCP_REPLICAS"_s, u"must be a comma-separated list of locations"_s);
+        settings.addMalformed(u"SB_GCP_REPLICAS"_s,
+                              u"must be a comma-separated list of locations"_s);
     if (!google.replicas.isEmpty() && !google.location.isEmpty())
         settings.addProblem(u"SB_GCP_REPLICAS"_s,
                             u"cannot be used with SB_GCP_LOCATION, because regional secrets have "
@@ -51,7 +52,7 @@ void readGoogleLogin(SettingSource &settings, bool mayAskMachine, GoogleSettings
         const QUrl url(u"http://"_s + host, QUrl::StrictMode);
         google.metadataService = url;
         if (!url.isValid() || !url.userInfo().isEmpty() || host.contains(u'/'))
-            settings.addProblem(u"GCE_METADATA_HOST"_s, u"must be HOST or HOST:PORT"_s);
+            settings.addMalformed(u"GCE_METADATA_HOST"_s, u"must be HOST or HOST:PORT"_s);
     } else {
         settings.addProblem(u"SB_GCP_PROJECT"_s,
                             u"requires GOOGLE_APPLICATION_CREDENTIALS, SB_GCP_TOKEN_COMMAND, or "
@@ -76,8 +77,8 @@ GoogleSettings readGoogle(SettingSource &settings, bool mayBePlain)
     if (google.project.isEmpty())
         return google;
     if (!form.match(google.project).hasMatch())
-        settings.addProblem(u"SB_GCP_PROJECT"_s,
-                            u"must be a project ID or number, such as shop-prod"_s);
+        settings.addMalformed(u"SB_GCP_PROJECT"_s,
+                              u"must be a project ID or number, such as shop-prod"_s);
     if (google.endpoint.isEmpty())
         google.endpoint =
             QUrl(google.location.isEmpty()

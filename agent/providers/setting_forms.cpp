@@ -20,7 +20,7 @@ QUrl endpointFrom(SettingSource &settings, const QString &name, bool isRequired,
     const bool isHttp = url.scheme() == "http"_L1 || url.scheme() == "https"_L1;
     if (!url.isValid() || !isHttp || url.host().isEmpty() || url.hasQuery() || url.hasFragment() ||
         !url.userInfo().isEmpty()) {
-        settings.addProblem(name, u"must be a URL such as https://broker.example"_s);
+        settings.addMalformed(name, u"must be a URL such as https://broker.example"_s);
         return {};
     }
     if (url.scheme() == "http"_L1 && !mayBePlain) {

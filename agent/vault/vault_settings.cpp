@@ -49,12 +49,12 @@ void readVault(SettingSource &settings, bool mayBePlain, VaultSettings &vault)
         while (value.endsWith(u'/'))
             value.chop(1);
         if (!value.isEmpty() && !isPlainPath(value))
-            settings.addProblem(name, u"must be a path such as team/kv"_s);
+            settings.addMalformed(name, u"must be a path such as team/kv"_s);
     };
     path(u"SB_VAULT_KV_MOUNT"_s, vault.kvMount);
     path(u"SB_VAULT_KV_PREFIX"_s, vault.kvPrefix);
     if (vault.kvMount.isEmpty())
-        settings.addProblem(u"SB_VAULT_KV_MOUNT"_s, u"must specify a mount"_s);
+        settings.addMalformed(u"SB_VAULT_KV_MOUNT"_s, u"must specify a mount"_s);
     vault.refusesOtherMounts = settings.flag(u"SB_VAULT_REFUSE_OTHER_MOUNTS"_s, false);
     vault.caCertificates = certificatesFrom(settings, u"SB_VAULT_CA_FILE"_s);
     path(u"SB_VAULT_DB_MOUNT"_s, vault.databaseMount);

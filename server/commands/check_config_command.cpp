@@ -1,6 +1,7 @@
 // `sb-server check-config`: checks whether `serve` would start with the current settings.
 #include "server/commands/dependency_checks.h"
 #include "server/commands/service_settings.h"
+#include "server/config/environment_reader.h"
 #include "server/platform/database/storage_error.h"
 #include "shared/process/settings_file.h"
 
@@ -28,8 +29,9 @@ void checkStorageSettings(CheckReport &report, const config::ServerConfig &confi
 int checkSyntax(ServiceSettings &settings)
 {
     const core::Result<QByteArray> &content = settings.content();
-    const QStringList problems = content ? process::settingsFileProblems(*content, settings.path())
-                                         : QStringList{content.error().message};
+    const QStringList problems =
+        content ? process::settingsFileProblems(*content, settings.path(), config::settingNames())
+                : QStringList{content.error().message};
     for (const QString &problem : problems)
         printError(problem);
     return problems.isEmpty() ? exit_codes::done : exit_codes::usage;

@@ -328,8 +328,8 @@ bool checkSettingsFile(CheckReport &report, ServiceSettings &settings)
                        path, u'0' + QString::number(mode, 8)));
     else
         report.good(u"settings"_s, path + u" is not accessible to other users"_s);
-    const QStringList problems =
-        process::settingsFileProblems(settings.content().value_or(QByteArray()), path);
+    const QStringList problems = process::settingsFileProblems(
+        settings.content().value_or(QByteArray()), path, config::settingNames());
     for (const QString &problem : problems)
         report.bad(u"settings"_s, problem);
     return problems.isEmpty();

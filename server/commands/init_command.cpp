@@ -78,7 +78,8 @@ Result<QByteArray> contentBefore(const CommandLine &line)
                        path + u" already contains settings. "_s +
                            (line.trialEmail.isEmpty() ? u"Move or rename it first."_s
                                                       : existingDataAdvice + u'\n' + startOfTrial));
-    if (const QStringList problems = process::settingsFileProblems(content, path);
+    if (const QStringList problems =
+            process::settingsFileProblems(content, path, config::settingNames());
         !problems.isEmpty())
         return failure(ErrorCode::InvalidValue, problems.join(u'\n'));
     if (!content.isEmpty() && !content.endsWith('\n'))

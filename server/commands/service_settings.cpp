@@ -85,7 +85,7 @@ Result<void> refuseIfAny(const QStringList &problems)
 /// Checks a file that the command doesn't load.
 Result<void> checkForTypos(const QByteArray &content, const QString &path)
 {
-    QStringList problems = process::settingsFileProblems(content, path);
+    QStringList problems = process::settingsFileProblems(content, path, config::settingNames());
     for (const QString &typo : config::typosIn(process::environmentIn(content)))
         problems.append(path + u": "_s + typo);
     return refuseIfAny(problems);
@@ -118,7 +118,9 @@ Result<QStringList> ServiceSettings::load()
     const Result<QByteArray> &read = content();
     if (!read)
         return failure(ErrorCode::Unavailable, read.error().message);
-    if (const auto fit = refuseIfAny(process::settingsFileProblems(*read, m_path)); !fit)
+    if (const auto fit =
+            refuseIfAny(process::settingsFileProblems(*read, m_path, config::settingNames()));
+        !fit)
         return failure(fit);
     return replaceSettings(*read);
 }

@@ -31,7 +31,7 @@ core::SecretBytes jwtSecret(SettingSource &settings, const QString &name)
         return {};
     auto secret = crypto::jwtSecretFrom(text);
     if (!secret) {
-        settings.addProblem(name, secret.error().message);
+        settings.addMalformed(name, secret.error().message);
         return {};
     }
     return std::move(*secret);
@@ -47,13 +47,13 @@ core::SecretBytes masterKey(SettingSource &settings, const QString &name)
     if (!key || key->size() != masterKeySize) {
         const QString fileVariable = name + u"_FILE"_s;
         if (settings.text(fileVariable))
-            settings.addProblem(
+            settings.addMalformed(
                 fileVariable,
                 u"must point to a file containing exactly %1 bytes, base64-encoded"_s.arg(
                     masterKeySize));
         else
-            settings.addProblem(name,
-                                u"must be exactly %1 bytes, base64-encoded"_s.arg(masterKeySize));
+            settings.addMalformed(name,
+                                  u"must be exactly %1 bytes, base64-encoded"_s.arg(masterKeySize));
         return {};
     }
     return std::move(*key);
@@ -64,8 +64,8 @@ QString databaseUrl(SettingSource &settings)
     const QString name = u"DATABASE_URL"_s;
     const QString url = core::toText(settings.secret(name));
     if (url.startsWith(u'"') || url.startsWith(u'\''))
-        settings.addProblem(name,
-                            u"must be a URL or key=value pairs, without surrounding quotes"_s);
+        settings.addMalformed(name,
+                              u"must be a URL or key=value pairs, without surrounding quotes"_s);
     return url;
 }
 
@@ -123,12 +123,12 @@ std::vector<domain::DiscoverTarget> discoverTargets(SettingSource &settings)
         return {};
     const auto document = codec::JsonDocument::parse(text->toUtf8());
     if (!document || !document->root().isArray()) {
-        settings.addProblem(name, u"must be a JSON list of targets"_s);
+        settings.addMalformed(name, u"must be a JSON list of targets"_s);
         return {};
     }
     auto targets = domain::discoverTargetsFrom(document->root().toQJson().toArray());
     if (!targets) {
-        settings.addProblem(name, u"is not valid. "_s + core::textOf(targets.error()));
+        settings.addMalformed(name, u"is not valid. "_s + core::textOf(targets.error()));
         return {};
     }
     return std::move(*targets);
@@ -144,7 +144,7 @@ QString publicUrl(SettingSource &settings)
     const bool isWeb = url.scheme() == "https"_L1 || url.scheme() == "http"_L1;
     if (!isWeb || url.host().isEmpty() || !url.userInfo().isEmpty() || url.hasQuery() ||
         url.hasFragment()) {
-        settings.addProblem(name, u"must be a URL such as https://broker.example.org"_s);
+        settings.addMalformed(name, u"must be a URL such as https://broker.example.org"_s);
         return {};
     }
     QString text = url.toString(QUrl::FullyEncoded);
@@ -226,7 +226,7 @@ void readIdentity(SettingSource &settings, ServerConfig &config)
     if (const auto userId = settings.text(u"SB_BOOTSTRAP_ADMIN_USER_ID"_s)) {
         const QUuid id = QUuid::fromString(*userId);
         if (id.isNull())
-            settings.addProblem(u"SB_BOOTSTRAP_ADMIN_USER_ID"_s, u"must be a user's UUID"_s);
+            settings.addMalformed(u"SB_BOOTSTRAP_ADMIN_USER_ID"_s, u"must be a user's UUID"_s);
         else
             config.bootstrapAdmin.userId = id;
     }
@@ -243,10 +243,10 @@ core::SecretBytes webhookSecret(SettingSource &settings, const QString &name)
         auto decoded = core::bytesFromBase64(text.view().substr(prefix.size()));
         text = decoded ? std::move(*decoded) : core::SecretBytes();
         if (!decoded)
-            settings.addProblem(name, u"must be valid base64 after “whsec_”"_s);
+            settings.addMalformed(name, u"must be valid base64 after “whsec_”"_s);
     }
     if (!text.isEmpty() && text.size() < minWebhookSecret) {
-        settings.addProblem(name, u"must be at least %1 bytes"_s.arg(minWebhookSecret));
+        settings.addMalformed(name, u"must be at least %1 bytes"_s.arg(minWebhookSecret));
         return {};
     }
     return text;
@@ -274,13 +274,16 @@ void readMail(SettingSource &settings, MailServer &mail)
     if (mail.url.isEmpty())
         return;
     if (!isMail || mail.url.host().isEmpty() || !mail.url.userInfo().isEmpty()) {
-        settings.addProblem(name, u"must be in the form smtp://HOST:PORT or smtps://HOST:PORT"_s);
+        settings.addMalformed(name, u"must be in the form smtp://HOST:PORT or smtps://HOST:PORT"_s);
         return;
     }
-    if (mail.from.isEmpty())
-        settings.addProblem(
-            u"SB_SMTP_FROM"_s,
-            u"must be a plain email address such as sb@example.org when SB_SMTP_URL is set"_s);
+    const QString senderName = u"SB_SMTP_FROM"_s;
+    const QString senderRule =
+        u"must be a plain email address such as sb@example.org when SB_SMTP_URL is set"_s;
+    if (!settings.text(senderName))
+        settings.addProblem(senderName, senderRule);
+    else if (mail.from.isEmpty())
+        settings.addMalformed(senderName, senderRule);
     if (mail.username.isEmpty() != mail.password.isEmpty())
         settings.addProblem(u"SB_SMTP_USERNAME"_s, u"and SB_SMTP_PASSWORD must be set together"_s);
 }
@@ -429,6 +432,14 @@ EnvironmentReading readEnvironment(const QProcessEnvironment &environment)
             reading.warnings.append(u"%1 is ignored: this server does not use Redis."_s.arg(name));
     }
     return reading;
+}
+
+QStringList settingNames()
+{
+    const QProcessEnvironment empty;
+    SettingSource settings(empty);
+    readSettings(settings);
+    return settings.knownNames();
 }
 
 const QStringList &secretVariables()

@@ -33,6 +33,9 @@ struct EnvironmentReading
 /// open the files that the settings refer to.
 [[nodiscard]] QStringList typosIn(const QProcessEnvironment &environment);
 
+/// Returns the names of the server's settings.
+[[nodiscard]] QStringList settingNames();
+
 /// Returns the variables that may contain a secret. They must be removed from the environment
 /// before a child process inherits it.
 [[nodiscard]] const QStringList &secretVariables();

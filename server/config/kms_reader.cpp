@@ -18,7 +18,7 @@ QString pathWord(SettingSource &settings, const QString &name, const QString &va
     static const QRegularExpression form(
         u"\\A[A-Za-z0-9_-][A-Za-z0-9_.-]*(/[A-Za-z0-9_-][A-Za-z0-9_.-]*)*\\z"_s);
     if (!value.isEmpty() && !form.match(value).hasMatch())
-        settings.addProblem(
+        settings.addMalformed(
             name,
             u"must contain only letters, digits, “_”, “-” and “.”, with “/” as a separator"_s);
     return value;
@@ -52,7 +52,7 @@ void readVault(SettingSource &settings, VaultTransitSettings &vault)
     vault.key = pathWord(settings, u"SB_KMS_VAULT_KEY"_s,
                          settings.text(u"SB_KMS_VAULT_KEY"_s).value_or(QString()));
     if (vault.key.contains(u'/'))
-        settings.addProblem(u"SB_KMS_VAULT_KEY"_s, u"must not contain “/”"_s);
+        settings.addMalformed(u"SB_KMS_VAULT_KEY"_s, u"must not contain “/”"_s);
     vault.mount = pathWord(settings, u"SB_KMS_VAULT_MOUNT"_s,
                            settings.text(u"SB_KMS_VAULT_MOUNT"_s).value_or(vault.mount));
     vault.nameSpace = settings.text(u"SB_KMS_VAULT_NAMESPACE"_s).value_or(QString());
@@ -65,10 +65,10 @@ void readAws(SettingSource &settings, AwsKmsSettings &aws)
     static const QRegularExpression key(u"\\A[A-Za-z0-9:/_-]{1,2048}\\z"_s);
     aws.region = settings.text(u"SB_KMS_AWS_REGION"_s).value_or(QString());
     if (!aws.region.isEmpty() && !region.match(aws.region).hasMatch())
-        settings.addProblem(u"SB_KMS_AWS_REGION"_s, u"must be a region such as eu-central-1"_s);
+        settings.addMalformed(u"SB_KMS_AWS_REGION"_s, u"must be a region such as eu-central-1"_s);
     aws.keyId = settings.text(u"SB_KMS_AWS_KEY_ID"_s).value_or(QString());
     if (!aws.keyId.isEmpty() && !key.match(aws.keyId).hasMatch())
-        settings.addProblem(u"SB_KMS_AWS_KEY_ID"_s, u"must be a key ID, an alias or an ARN"_s);
+        settings.addMalformed(u"SB_KMS_AWS_KEY_ID"_s, u"must be a key ID, an alias or an ARN"_s);
     aws.endpoint = settings.baseUrl(u"SB_KMS_AWS_ENDPOINT"_s);
     const bool isIsolated =
         aws.region.startsWith("us-iso"_L1) || aws.region.startsWith("eu-iso"_L1);

@@ -23,9 +23,9 @@ QString issuerIn(SettingSource &settings)
     const bool isWeb = url.scheme() == "https"_L1 || url.scheme() == "http"_L1;
     if (!isWeb || url.host().isEmpty() || !url.userInfo().isEmpty() || url.hasQuery() ||
         url.hasFragment())
-        settings.addProblem(name, u"must be a URL such as https://id.example.org/realms/main"_s);
+        settings.addMalformed(name, u"must be a URL such as https://id.example.org/realms/main"_s);
     else if (text.contains("/.well-known/"_L1))
-        settings.addProblem(name, u"must be the issuer, without “/.well-known/…”"_s);
+        settings.addMalformed(name, u"must be the issuer, without “/.well-known/…”"_s);
     return text;
 }
 
@@ -34,7 +34,7 @@ QString scopesIn(SettingSource &settings)
     const QString name = u"SB_OIDC_SCOPES"_s;
     const QString scopes = settings.text(name).value_or(u"openid email profile"_s).simplified();
     if (!scopes.split(u' ').contains(u"openid"_s))
-        settings.addProblem(name, u"must include openid. Separate scopes with spaces"_s);
+        settings.addMalformed(name, u"must include openid. Separate scopes with spaces"_s);
     return scopes;
 }
 
@@ -47,7 +47,7 @@ QString externalIdClaimIn(SettingSource &settings, const QString &usual)
     const QString name = u"SB_OIDC_EXTERNAL_ID_CLAIM"_s;
     const QString claim = settings.text(name).value_or(usual).trimmed();
     if (labels.contains(claim))
-        settings.addProblem(name, u"must be a claim that never changes, such as sub or oid"_s);
+        settings.addMalformed(name, u"must be a claim that never changes, such as sub or oid"_s);
     return claim;
 }
 
@@ -102,7 +102,8 @@ void readPasswordLogin(SettingSource &settings, ServerConfig &config)
         if (const auto email = domain::checkExistingEmail(entry, {}))
             config.emergencyUsers.append(*email);
         else
-            settings.addProblem(usersName, u"must be a comma-separated list of email addresses"_s);
+            settings.addMalformed(usersName,
+                                  u"must be a comma-separated list of email addresses"_s);
     }
     if (config.hasPasswordLogin)
         return;

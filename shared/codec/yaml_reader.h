@@ -6,6 +6,7 @@
 #include <QByteArrayView>
 #include <QHash>
 #include <QJsonValue>
+#include <QSet>
 #include <QString>
 #include <QStringList>
 
@@ -38,6 +39,8 @@ struct YamlFile
     /// The first 100 errors that a lenient reading tolerated. Each states the line, the cause and
     /// what is ignored, and never quotes a value.
     QStringList warnings = {};
+    /// The top-level keys whose value has or contains an anchor that is used under another key.
+    QSet<QString> aliasedKeys = {};
 };
 
 /// Parses a YAML file in any encoding that fileTextFrom accepts. Fails with InvalidValue for:

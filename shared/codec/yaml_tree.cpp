@@ -54,8 +54,11 @@ void YamlTree::addAlias(int line, std::size_t anchor)
     const auto found = m_anchors.find(anchor);
     if (found == m_anchors.end())
         throw YamlMisfit(line, u"An anchor cannot refer to itself."_s);
-    begin(line, found->second);
-    end({.line = line}, found->second);
+    const auto &[node, key] = found->second;
+    if (!key.isEmpty() && key != topLevelKey())
+        m_file.aliasedKeys.insert(key);
+    begin(line, node);
+    end({.line = line}, node);
 }
 
 void YamlTree::open(Start start, QJsonValue::Type type)
@@ -79,6 +82,14 @@ void YamlTree::close()
 bool YamlTree::expectsKey() const
 {
     return !m_open.empty() && m_open.back().isObject && !m_open.back().key;
+}
+
+QString YamlTree::topLevelKey() const
+{
+    if (m_open.empty())
+        return {};
+    const std::optional<Node> &key = m_open.front().key;
+    return key ? key->text.value_or(QString()) : QString();
 }
 
 std::optional<QString> YamlTree::begin(int line, const Node &node)
@@ -120,7 +131,8 @@ std::optional<QString> YamlTree::recordLine(int line)
 void YamlTree::end(Start start, Node node)
 {
     if (start.anchor != 0)
-        m_anchors.insert_or_assign(start.anchor, node);
+        m_anchors.insert_or_assign(start.anchor,
+                                   Anchor{.node = node, .topLevelKey = topLevelKey()});
     if (m_open.empty()) {
         m_file.value = node.value;
         return;

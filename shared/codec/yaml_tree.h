@@ -80,7 +80,15 @@ private:
         Node sums = {};
     };
 
+    struct Anchor
+    {
+        Node node = {};
+        QString topLevelKey = {};
+    };
+
     [[nodiscard]] bool expectsKey() const;
+    /// Returns the top-level key whose value is being read, or an empty string.
+    [[nodiscard]] QString topLevelKey() const;
     /// Checks the limits for a new node. Returns its JSON pointer if its line is recorded.
     std::optional<QString> begin(int line, const Node &node);
     std::optional<QString> recordLine(int line);
@@ -94,7 +102,7 @@ private:
     qsizetype m_values = 0;
     qsizetype m_bytes = 0;
     std::vector<Container> m_open;
-    std::map<std::size_t, Node> m_anchors;
+    std::map<std::size_t, Anchor> m_anchors;
     YamlFile m_file;
 };
 

@@ -5,11 +5,7 @@
 
 namespace sb::core {
 
-namespace {
-
-/// Returns the optimal string alignment distance: the number of insertions, deletions,
-/// substitutions and swaps of adjacent letters.
-qsizetype distanceOf(const QString &left, const QString &right)
+qsizetype editDistance(const QString &left, const QString &right)
 {
     const auto width = static_cast<std::size_t>(right.size()) + 1;
     std::vector<qsizetype> beforeLast(width);
@@ -32,8 +28,6 @@ qsizetype distanceOf(const QString &left, const QString &right)
     return row.back();
 }
 
-} // namespace
-
 QString nearestWord(const QString &typed, const QStringList &known)
 {
     constexpr qsizetype lettersPerMistake = 4;
@@ -48,7 +42,7 @@ QString nearestWord(const QString &typed, const QStringList &known)
         const QString candidate = word.toLower();
         if (std::abs(candidate.size() - wanted.size()) >= least)
             continue;
-        const qsizetype distance = distanceOf(wanted, candidate);
+        const qsizetype distance = editDistance(wanted, candidate);
         if (distance < least) {
             least = distance;
             nearest = word;

@@ -64,9 +64,9 @@ HostList exceptionsFrom(process::SettingSource &settings)
     HostList list;
     for (const QString &entry : hostsOfSetting(settings, name)) {
         if (!addHost(list, entry))
-            settings.addProblem(name, u"must be a list of host names, addresses or networks "
-                                      u"without ports, such as example.org,10.0.0.0/8, not "_s +
-                                          core::quoted(entry));
+            settings.addMalformed(name, u"must be a list of host names, addresses or networks "
+                                        u"without ports, such as example.org,10.0.0.0/8, not "_s +
+                                            core::quoted(entry));
     }
     return list;
 }
@@ -82,9 +82,10 @@ HostList proxyNamesFrom(process::SettingSource &settings)
         if (addHost(one, entry) && one.networks.empty() && !one.names.contains("*"_L1))
             list.names += one.names;
         else
-            settings.addProblem(name, u"must be a list of host or domain names without ports, such "
-                                      u"as hooks.slack.com,example.org, not "_s +
-                                          core::quoted(entry));
+            settings.addMalformed(name,
+                                  u"must be a list of host or domain names without ports, such "
+                                  u"as hooks.slack.com,example.org, not "_s +
+                                      core::quoted(entry));
     }
     return list;
 }
@@ -140,7 +141,7 @@ std::shared_ptr<const Proxy> readProxy(process::SettingSource &settings)
     const QUrl url(text.contains("://"_L1) ? text : u"http://"_s + text, QUrl::StrictMode);
     if (!url.isValid() || url.scheme() != "http"_L1 || url.host().isEmpty() ||
         url.path().size() > 1 || url.hasQuery() || url.hasFragment()) {
-        settings.addProblem(
+        settings.addMalformed(
             name, u"must be in the form http://HOST:PORT or http://USER:PASSWORD@HOST:PORT. "
                   u"Percent-encode the username and password (for example, %40 for @)"_s);
         return nullptr;

@@ -300,12 +300,17 @@ QStringList SettingSource::unknownNames(const QStringList &prefixes) const
     return messages;
 }
 
-QString SettingSource::suggestionFor(const QString &name) const
+QStringList SettingSource::knownNames() const
 {
     QStringList known = m_known.values();
-    // The first of several equally similar names wins, so the order must be stable.
+    // The first of several equally similar names is suggested, so the order must be stable.
     known.sort();
-    const QString nearest = core::nearestWord(name, known);
+    return known;
+}
+
+QString SettingSource::suggestionFor(const QString &name) const
+{
+    const QString nearest = core::nearestWord(name, knownNames());
     return nearest.isEmpty() ? QString() : u" Did you mean %1?"_s.arg(nearest);
 }
 

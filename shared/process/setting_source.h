@@ -80,6 +80,9 @@ public:
     /// anyway.
     [[nodiscard]] QStringList quoteWarnings() const;
 
+    /// Returns the names of the variables that calls have read, in alphabetical order.
+    [[nodiscard]] QStringList knownNames() const;
+
     /// True if a call has read this variable.
     [[nodiscard]] bool hasRead(const QString &name) const { return m_known.contains(name); }
 

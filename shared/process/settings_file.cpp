@@ -1,6 +1,7 @@
 #include "shared/process/settings_file.h"
 
 #include "shared/codec/file_text.h"
+#include "shared/core/nearest_word.h"
 
 #include <algorithm>
 #include <set>
@@ -150,8 +151,29 @@ Reading readingOf(const QByteArray &content)
     return reading;
 }
 
+/// Returns the setting that `name` was probably meant to be, or an empty string. Names with one of
+/// our prefixes are left to SettingSource::unknownNames().
+QString intendedSetting(const QString &name, const QStringList &known)
+{
+    // Other programs use these, and a login program may need them.
+    static const QStringList foreign{u"AZURE_CLIENT_SECRET"_s, u"ENV"_s,
+                                     u"GCP_PROJECT"_s,         u"VAULT_ADDR"_s,
+                                     u"VAULT_NAMESPACE"_s,     u"VAULT_TOKEN"_s};
+    if (isSetting(name) || known.contains(name) || foreign.contains(name))
+        return {};
+    const QString capitals = name.toUpper();
+    if (QString prefixed = u"SB_"_s + capitals; known.contains(prefixed))
+        return prefixed;
+    for (const QString &setting : known) {
+        if (isSetting(setting) && core::editDistance(capitals, setting) <= 1)
+            return setting;
+    }
+    return {};
+}
+
 /// Returns what is wrong with one line of the file, or an empty string.
-QString validateLine(const Reading &reading, qsizetype number, const QByteArray &line)
+QString validateLine(const Reading &reading, qsizetype number, const QByteArray &line,
+                     const QStringList &known)
 {
     static const QRegularExpression firstWord(u"\\A\\s*([A-Za-z0-9_]+)"_s);
     if (reading.strayLines.contains(number))
@@ -167,6 +189,8 @@ QString validateLine(const Reading &reading, qsizetype number, const QByteArray 
                u"such lines, so if it has read a secret there, replace the secret."_s;
     if (isSetting(word.toUpper()) && !isSetting(word))
         return u"has a setting's name in lowercase. Write it in capitals."_s;
+    if (const QString intended = intendedSetting(word, known); !intended.isEmpty())
+        return u"does not set a recognized setting. Did you mean %1?"_s.arg(intended);
     if (reading.openComments.contains(number - 1))
         return u"follows a comment that ends with a backslash, so systemd before version 254 "
                u"ignores it. Remove the backslash."_s;
@@ -197,7 +221,8 @@ std::map<QString, QString> settingsIn(const QByteArray &content)
     return readingOf(content).settings;
 }
 
-QStringList settingsFileProblems(const QByteArray &content, const QString &path)
+QStringList settingsFileProblems(const QByteArray &content, const QString &path,
+                                 const QStringList &known)
 {
     if (content.contains('\0') || content.startsWith("\xef\xbb\xbf"))
         return {u"%1 is UTF-16 or starts with a byte order mark, which systemd cannot read. Save "
@@ -206,7 +231,7 @@ QStringList settingsFileProblems(const QByteArray &content, const QString &path)
     QStringList problems;
     qsizetype number = 0;
     for (const QByteArray &line : content.split('\n')) {
-        if (const QString what = validateLine(reading, ++number, line); !what.isEmpty())
+        if (const QString what = validateLine(reading, ++number, line, known); !what.isEmpty())
             problems.append(u"Line %1 of %2 %3"_s.arg(QString::number(number), path, what));
     }
     return problems;

@@ -24,8 +24,11 @@ namespace sb::process {
 [[nodiscard]] std::map<QString, QString> settingsIn(const QByteArray &content);
 
 /// Returns a message for each line that systemd would ignore or misread, other than comments and
-/// blank lines. The messages never quote a line, because it may contain a secret.
-[[nodiscard]] QStringList settingsFileProblems(const QByteArray &content, const QString &path);
+/// blank lines. Also reports names that resemble one of the `known` settings but lack its prefix,
+/// which the program would take for another program's variables. The messages never quote a line,
+/// because it may contain a secret.
+[[nodiscard]] QStringList settingsFileProblems(const QByteArray &content, const QString &path,
+                                               const QStringList &known);
 
 /// Returns the settings in the file as an environment.
 [[nodiscard]] QProcessEnvironment environmentIn(const QByteArray &content);

@@ -235,6 +235,10 @@ private Q_SLOTS:
             u"line 6: “SB_VAULT_KV_PREFIX” is outside the “stores” list"_s);
         row("unused mapping", "defaults:\n  SB_VAULT_KV_PREFIX: team\n",
             u"line 6: “defaults” is outside the “stores” list"_s);
+        row("unused mapping with a store's keys", "defaults:\n  SB_VAULT_TOKEN: hvs.y\n",
+            u"line 6: “defaults” is outside the “stores” list"_s);
+        row("anchor that no store uses", "defaults: {a: &a x, b: *a}\n",
+            u"line 6: “defaults” is outside the “stores” list"_s);
         row("mistyped name", "    SB_VAULT_PREFIX: team\n", u"Did you mean SB_VAULT_KV_PREFIX?"_s);
         QTest::newRow("Markdown") << QByteArray("```yaml\n" + firstStore + "```\n")
                                   << u"Markdown"_s;
@@ -279,6 +283,16 @@ private Q_SLOTS:
         QCOMPARE(reading.config.more.back().vault.address, QUrl(u"https://vault.example"_s));
         QCOMPARE(reading.config.more.back().vault.kvPrefix, u"team"_s);
         QCOMPARE(reading.warnings, QStringList());
+    }
+
+    void storesUseAnchorsAtAnyDepthOfOtherKeys()
+    {
+        const AgentReading reading = readWithStores(
+            "prefix: &prefix team\ntemplates: {vault: &vault {SB_VAULT_KV_PREFIX: *prefix}}\n" +
+            firstStore + "    <<: *vault\n");
+        QCOMPARE(reading.problems, QStringList());
+        QCOMPARE(reading.config.more.size(), 1U);
+        QCOMPARE(reading.config.more.front().vault.kvPrefix, u"team"_s);
     }
 
     void configFilesAreAcceptedInCommonEncodings_data()

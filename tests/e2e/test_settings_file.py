@@ -97,7 +97,7 @@ class SettingsFile(unittest.TestCase):
                 with self.subTest(file=file, command=words[0]):
                     self.assertRegex(self.command(*words, file=file, env=env, code=2),
                                      f"names the database “{other.name}” .* {file} names the database “{self.database.name}” .* omit --env-file")
-        self.write("typo.env", f"DATABSE_URL={self.database.url()}\n")
+        self.write("typo.env", f"DB_URL={self.database.url()}\n")
         self.assertIn("typo.env may name a different database", self.command("migrate", file="typo.env", env=env, code=2))
         self.assertEqual(other.sql("SELECT count(*) FROM pg_tables WHERE schemaname = 'public'"), "0")
 
@@ -165,6 +165,27 @@ class SettingsFile(unittest.TestCase):
                         self.assertIn(message, self.command(word, file=file, env=given, code=2))
         self.assertEqual(new.sql("SELECT count(*) FROM pg_tables WHERE schemaname = 'public'"), "0")
 
+    def test_a_setting_without_its_prefix_is_refused_in_a_file(self):
+        others = "VAULT_ADDR=x\nVAULT_NAMESPACE=x\nAWS_REGION=x\nAZURE_CLIENT_SECRET=x\nPGSSLMODE=x\nHTTPS_PROXY=x\n"
+        server = [f"{BIN}/sb-server", "check-config", "--syntax-only", "--env-file"]
+        agent = [f"{BIN}/sb-agent", "--syntax-only", "--check-env-file"]
+        for check, name, intended in ((server, "SECOND_FACTOR", "SB_SECOND_FACTOR"), (server, "BS_SECOND_FACTOR", "SB_SECOND_FACTOR"),
+                                      (server, "DATABSE_URL", "DATABASE_URL"), (agent, "VAULT_KV_PREFIX", "SB_VAULT_KV_PREFIX")):
+            with self.subTest(name):
+                self.assertEqual(run([*check, self.write("good.env", others)]).stderr, "")
+                refused = run([*check, self.write("typo.env", f"{others}{name}=x\n")], code=2)
+                self.assertRegex(refused.stderr, rf"Line 7 of .* Did you mean {intended}\?")
+        self.write("typo.env", self.text + "SECOND_FACTOR=required\n")
+        for word in ("serve", "migrate"):
+            self.assertIn("Did you mean SB_SECOND_FACTOR?", self.command(word, file="typo.env", code=2))
+
+    def test_a_malformed_value_stops_the_migration(self):
+        for name, value in (("SB_PUBLIC_URL", "broker.example.org"), ("SB_OIDC_ISSUER", "id.example.org"), ("SB_SMTP_URL", "mail.example.org"),
+                            ("SB_PASSWORD_LOGIN_USERS", "ada"), ("SB_JWT_SECRET", "short")):
+            with self.subTest(name):
+                self.write("typo.env", f"{self.text}{name}={value}\n")
+                self.assertIn(f"{name} ", self.command("migrate", file="typo.env", code=2))
+
     def test_migrate_requires_only_the_database(self):
         incomplete = {"SB_KMS_BACKEND": "vault-transit", "SB_JWT_SECRET_FILE": "missing", "SB_OIDC_ISSUER": "https://id.example.org"}
         self.assertIn("up to date", self.command("migrate", file=None, env={"DATABASE_URL": self.database.url(), **incomplete}))
@@ -177,6 +198,12 @@ class SettingsFile(unittest.TestCase):
         for line, message in (("SB_VAULT_PREFIX=team", "Did you mean SB_VAULT_KV_PREFIX?"), ("SB_VAULT_KV_PREFIX: team", "Line 1 of"),
                               (f"SB_STORES_FILE={stores}", "Start each store entry with a dash")):
             self.assertIn(message, run(check, typed=line, code=2).stderr)
+        entry = "stores:\n  - cluster_name: eu\n    SB_VAULT_ADDR: https://vault.example.org\n    SB_VAULT_TOKEN_FILE: /missing\n"
+        self.assertEqual(run(check, typed=f"SB_STORES_FILE={self.write('stores.yaml', entry)}").stderr, "")
+        for line, message in (("SB_VAULT_PREFIX: team", "Did you mean SB_VAULT_KV_PREFIX?"),
+                              ("SB_VAULT_REFUSE_OTHER_MOUNTS: ture", "must be true or false")):
+            self.write("stores.yaml", f"{entry}    {line}\n")
+            self.assertIn(message, run(check, typed=f"SB_STORES_FILE={stores}", code=2).stderr)
 
     def test_check_config_reports_when_it_ignores_the_file(self):
         output = self.command("check-config", env={"DATABASE_URL": self.database.url()}, code=2)

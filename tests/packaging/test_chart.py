@@ -303,6 +303,8 @@ class Chart(unittest.TestCase):
     def test_the_migration_gets_the_server_settings_to_check(self):
         values = changed(SERVER, "server/settings", {"SB_KMS_BACKEND": "aws-kms", "SB_SECONDFACTOR": "required", "PGSSLMODE": "disable"})
         self.assertEqual(set(environment_of(self.objects(values)["Job/trial-migration"])), {"DATABASE_URL_FILE", "SB_KMS_BACKEND", "SB_SECONDFACTOR"})
+        own = changed(values, "migration/extraEnv", [{"name": "SB_KMS_BACKEND", "value": "local"}])
+        self.assertEqual(environment_of(self.objects(own)["Job/trial-migration"])["SB_KMS_BACKEND"], "local")
         older = changed(values, "image", "registry.example.org/secret-broker:0.10.0")
         self.assertEqual(set(environment_of(self.objects(older)["Job/trial-migration"])), {"DATABASE_URL_FILE"})
 

@@ -34,8 +34,12 @@ spec:
             {{- /* The Job checks the server's settings for typos, so that it doesn't migrate for servers that can't start. Images before 0.11.0
                    would also need the server's files. */}}
             {{- if not (include "secret-broker.image" . | regexMatch ":v?0\\.([0-9]|10)([-._@]|$)") }}
+            {{- $own := list }}
+            {{- range .Values.migration.extraEnv }}
+            {{- $own = concat $own (list .name (print .name "_FILE")) }}
+            {{- end }}
             {{- range $name, $value := .Values.server.settings }}
-            {{- if regexMatch "^(?i:SB)|^(API|DATABASE)_" $name }}
+            {{- if and (regexMatch "^(?i:SB)|^(API|DATABASE)_" $name) (not (has $name $own)) }}
             {{- $settings = merge $settings (dict $name $value) }}
             {{- end }}
             {{- end }}
