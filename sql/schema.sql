@@ -761,7 +761,7 @@ END $$;
 -- What the server knows of the secret `s`, as JSON for domain::SecretFacts: whether the secret is absent or was changed outside, and
 -- which keys the secret has. Leaves out the keys and `is_absent` if a change may have written since an agent has last seen the secret.
 -- `s` must not be a merged row. `same` is its sb_same_secrets, or NULL to have them read. `keys` is passed to sb_key_times.
--- Last changed in 0129_malformed_json.sql.
+-- Last changed in 0137_bounded_warnings.sql.
 CREATE FUNCTION sb_known_facts(s secrets, same uuid[], keys jsonb) RETURNS jsonb
     LANGUAGE plpgsql STABLE
     SET plan_cache_mode TO 'force_generic_plan'
@@ -777,8 +777,10 @@ BEGIN
     END IF;
     same := coalesce(same, sb_same_secrets(s.id));
     IF s.changed_outside_at IS NOT NULL THEN
+        -- Searches by the end of a request. Its creation time would lead to an index that includes all open requests.
         facts := facts || jsonb_build_object('is_changed_outside', NOT EXISTS (SELECT FROM unnest(same) AS one (id) WHERE EXISTS (
-            SELECT FROM access_requests n WHERE n.secret_id = one.id AND n.created_at > s.changed_outside_at AND n.status = 'executed'
+            SELECT FROM access_requests n WHERE n.secret_id = one.id AND n.finished_at > s.changed_outside_at AND n.status = 'executed'
+                                            AND (n.created_at > s.changed_outside_at) IS TRUE
                                             AND NOT n.deletes_secret AND NOT n.restores_secret OFFSET 0)));
     END IF;
     -- A write whose result no agent has told makes the knowledge worthless.
@@ -1339,8 +1341,9 @@ CREATE FUNCTION sb_report_of(stores jsonb, provider text, name text) RETURNS jso
 $_$;
 
 -- Whether the requester of `r` has a timed access to one of these keys of the same secret. An access counts while it runs, and also
--- while it is approved and a reveal can still start it. A request for the whole value counts as a request for every key.
--- Last changed in 0085_one_identity.sql.
+-- while it is approved and a reveal can still start it. A request for the whole value counts as a request for every key, and so do more
+-- than 20 accesses at once.
+-- Last changed in 0137_bounded_warnings.sql.
 CREATE FUNCTION sb_requester_has_access(r access_requests, keys text[]) RETURNS boolean
     LANGUAGE plpgsql STABLE
     SET search_path TO '$user', 'public'
@@ -1348,12 +1351,13 @@ CREATE FUNCTION sb_requester_has_access(r access_requests, keys text[]) RETURNS 
     same uuid[] := sb_same_secrets(r.secret_id);
 BEGIN
     RETURN EXISTS (
-        SELECT FROM access_requests f
-        WHERE f.access_seconds IS NOT NULL AND f.requester_id = r.requester_id AND f.secret_id = ANY (same)
-          AND (f.target_keys = '[]' OR jsonb_exists_any(f.target_keys, keys)
-               OR r.target_provider_config @> '{"wholeValue": true}' OR f.target_provider_config @> '{"wholeValue": true}')
-          AND coalesce(sb_access_runs(f.id), f.status = 'approved' OR f.status = 'executed' AND EXISTS (
-              SELECT FROM secret_wraps w WHERE w.request_id = f.id AND w.shredded_at IS NULL AND w.expires_at > now())));
+        SELECT FROM (
+            SELECT f.target_keys, f.target_provider_config, row_number() OVER () AS place FROM access_requests f
+            WHERE f.access_seconds IS NOT NULL AND f.requester_id = r.requester_id AND f.secret_id = ANY (same) AND f.status <> 'pending'
+              AND coalesce(sb_access_runs(f.id), f.status = 'approved' OR f.status = 'executed' AND EXISTS (
+                  SELECT FROM secret_wraps w WHERE w.request_id = f.id AND w.shredded_at IS NULL AND w.expires_at > now()))) AS f
+        WHERE f.place > 20 OR f.target_keys = '[]' OR jsonb_exists_any(f.target_keys, keys)
+           OR r.target_provider_config @> '{"wholeValue": true}' OR f.target_provider_config @> '{"wholeValue": true}');
 END $$;
 
 -- The grants of the user who owns the API token, or without a token the session. A user without grants gets one row without a grant.

@@ -306,6 +306,7 @@ http::ServerOptions Application::Parts::serverOptions(const process::ListenAddre
     http::ServerOptions options;
     options.address = address.host;
     options.port = address.port;
+    options.memory = m_services->memoryBudget;
     options.isBehindProxy = m_config.tlsTerminated || !m_config.trustedProxies.empty();
     options.workers.workers =
         std::clamp(m_config.databaseMaxConnections - otherConnections -
@@ -476,7 +477,9 @@ QByteArray Application::Parts::metricsText()
                            .queuedIdentityProvider = edge.queuedIdentityProvider,
                            .waitingCalls = edge.parked,
                            .bodyBytes = edge.bodyBytesInFlight,
+                           .budgetBytes = edge.budgetBytesUsed,
                            .refusedConnections = edge.refusedConnections,
+                           .droppedConnections = edge.droppedConnections,
                            .handshakes = edge.handshakes,
                            .failedHandshakes = edge.failedHandshakes},
                           {.open = pool.open,

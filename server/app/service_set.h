@@ -240,7 +240,8 @@ struct ServiceSet
     services::WrapExchange wrapExchange{unitOfWork, kms, fingerprints};
     services::KmsRewrap kmsRewrap{unitOfWork, kms};
     services::Readiness readiness;
-    services::EventFeed eventFeed{unitOfWork};
+    std::shared_ptr<memory::Budget> memoryBudget = std::make_shared<memory::Budget>();
+    services::EventFeed eventFeed{unitOfWork, *memoryBudget};
     services::ListenerParts listenerParts{
         .unitOfWork = unitOfWork, .authentication = authentication, .feed = eventFeed};
     services::ConcurrencyLimit listeners;

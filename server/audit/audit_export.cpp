@@ -19,7 +19,6 @@ using storage::Transaction;
 
 namespace {
 
-constexpr qint64 rowsPerPage = 200;
 /// Rows examined for one page. The limit keeps a filter with few matches from occupying a worker
 /// for long.
 constexpr int rowsPerScan = 5000;
@@ -106,9 +105,12 @@ std::vector<domain::ChangeEvent> AuditExport::list(Transaction &tx)
         return {};
     }
     const qint64 room = m_request.limit.value_or(m_given + rowsPerPage) - m_given;
-    const int limit = static_cast<int>(std::min(room, rowsPerPage));
-    auto events = storage::audit_stream::listMatching(tx, m_request.filter, m_position,
-                                                      scanned->count, limit);
+    int limit = static_cast<int>(std::min<qint64>(room, rowsPerPage));
+    auto events = m_pageSize->load(limit, [&](int rows) {
+        limit = rows;
+        return storage::audit_stream::listMatching(tx, m_request.filter, m_position, scanned->count,
+                                                   limit);
+    });
     m_given += std::ssize(events);
     m_position = std::ssize(events) < limit ? scanned->last : events.back().position;
     m_isOver = m_request.limit && m_given >= *m_request.limit;

@@ -4,7 +4,9 @@
 
 #include "server/audit/audit_stream_repository.h"
 #include "server/identity/login/authentication.h"
+#include "server/platform/memory/batch_size.h"
 
+#include <memory>
 #include <optional>
 #include <vector>
 
@@ -45,6 +47,8 @@ private:
     [[nodiscard]] std::vector<domain::ChangeEvent> list(storage::Transaction &tx);
     void measure(storage::Transaction &tx);
 
+    static constexpr int rowsPerPage = 200;
+
     /// Progress in finding the positions of the requested time range.
     enum class Bounds { Unknown, Measuring, Known };
 
@@ -57,6 +61,9 @@ private:
     Bounds m_bounds = Bounds::Unknown;
     /// Range of the rows examined by measure() so far, and where to continue.
     std::optional<storage::TimeSlice> m_span;
+    /// A pointer, so that the export can be moved.
+    std::unique_ptr<memory::BatchSize> m_pageSize =
+        std::make_unique<memory::BatchSize>(rowsPerPage);
     qint64 m_given = 0;
     bool m_isOver = false;
 };

@@ -33,7 +33,7 @@ QString xidText(domain::EventPosition position)
 
 domain::ChangeEvent eventFrom(const Row &row)
 {
-    return {.position = positionFrom(row), .audit = auditEventFrom(row)};
+    return {.position = positionFrom(row), .audit = auditEventFrom(row), .size = row.size()};
 }
 
 } // namespace

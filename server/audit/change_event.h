@@ -28,6 +28,8 @@ struct ChangeEvent
     std::optional<QUuid> accessRequest = {};
     /// The secret of that request, or the secret whose keys a job inspects.
     std::optional<QUuid> secretId = {};
+    /// The size of the event's row as text, in bytes.
+    qint64 size = 0;
 };
 
 /// Returns whether `listener` may see an event that doesn't belong to an access request. Users

@@ -1,6 +1,7 @@
 #include "server/events/event_feed.h"
 
 #include "server/audit/audit_stream_repository.h"
+#include "server/platform/memory/call_memory.h"
 #include "server/requests/access_request_repository.h"
 
 #include <algorithm>
@@ -15,10 +16,20 @@ namespace {
 constexpr int pageOfRefresh = 1000;
 constexpr int maxPages = 4;
 constexpr std::size_t maxInMemory = maxPages * pageOfRefresh;
+constexpr qint64 maxCacheBytes = 16 * memory::mebibyte;
+/// Every listener gets its own copy of a batch, so it ends once its events reach this size.
+constexpr qint64 cachedBatchBytes = 64 * 1024;
 /// A client that missed more events than this must reload its data instead of resuming.
 constexpr int maxBacklog = 10'000;
 /// Minimum time between two database reads if no change was reported. Listeners poll every 2 s.
 constexpr std::chrono::milliseconds freshness{1000};
+
+/// Estimates the memory of a cached event. Text takes up to twice as much in UTF-16.
+qint64 memoryOf(const FeedEvent &event)
+{
+    constexpr qint64 overhead = 2048;
+    return overhead + 2 * event.size;
+}
 
 /// Returns at most `limit` events after the position.
 EventBatch readEvents(Transaction &tx, EventPosition after, int limit)
@@ -33,7 +44,8 @@ EventBatch readEvents(Transaction &tx, EventPosition after, int limit)
     const auto requests = storage::requests::findMany(tx, ids);
 
     // A full page may stop short of the horizon, so only a partial page advances `upTo` that far.
-    EventBatch batch{.upTo = std::ssize(page) < limit ? std::max(after, horizon) : after};
+    const bool isFull = std::ssize(page) == limit;
+    EventBatch batch{.upTo = isFull ? after : std::max(after, horizon), .hasMore = isFull};
     for (domain::ChangeEvent &change : page) {
         FeedEvent event{std::move(change)};
         if (const auto request = requests.find(event.accessRequest.value_or(QUuid()));
@@ -50,6 +62,19 @@ EventBatch readEvents(Transaction &tx, EventPosition after, int limit)
 }
 
 } // namespace
+
+EventFeed::EventFeed(const UnitOfWork &unitOfWork, memory::Budget &budget)
+    : m_unitOfWork(unitOfWork), m_budget(budget), m_batchSize(pageOfRefresh), m_cacheMemory(budget)
+{}
+
+EventBatch EventFeed::read(EventPosition after, int limit)
+{
+    // Waiting for memory while holding the mutex would stall all streams.
+    const memory::CallMemory charged(m_budget, memory::WhenFull::Continue);
+    return m_batchSize.load(limit, [&](int rows) {
+        return m_unitOfWork.read([&](Transaction &tx) { return readEvents(tx, after, rows); });
+    });
+}
 
 /// Loads new events. Runs with the mutex held, so that concurrent callers share one read. To keep
 /// that short, it reads no more events than fit in the cache, even after a long time without
@@ -73,15 +98,19 @@ void EventFeed::refresh()
 /// Reads the next page into the cache. Returns whether there may be more events.
 bool EventFeed::readPage()
 {
-    const EventBatch page =
-        m_unitOfWork.read([&](Transaction &tx) { return readEvents(tx, m_end, pageOfRefresh); });
+    const EventBatch page = read(m_end, pageOfRefresh);
+    qint64 bytes = m_cacheMemory.bytes();
+    for (const SharedEvent &event : page.events)
+        bytes += memoryOf(*event);
     m_events.append_range(page.events);
     m_end = page.upTo;
-    while (m_events.size() > maxInMemory) {
+    while (m_events.size() > maxInMemory || bytes > maxCacheBytes) {
+        bytes -= memoryOf(*m_events.front());
         m_begin = m_events.front()->position;
         m_events.pop_front();
     }
-    return std::ssize(page.events) == pageOfRefresh;
+    m_cacheMemory.resize(bytes);
+    return page.hasMore;
 }
 
 /// Clears the cache and restarts at the newest position. Clients with an older position are served
@@ -91,7 +120,25 @@ void EventFeed::resetCache()
     // Read first, so that the cache stays intact if the read fails.
     const EventPosition now = m_unitOfWork.readOnce(storage::audit_stream::horizon);
     m_events.clear();
+    m_cacheMemory.resize(0);
     m_begin = m_end = now;
+}
+
+/// Needs the mutex.
+EventBatch EventFeed::listCached(EventPosition after, int limit) const
+{
+    EventBatch batch;
+    auto next = std::ranges::upper_bound(m_events, after, std::less(),
+                                         [](const SharedEvent &event) { return event->position; });
+    for (qint64 bytes = 0;
+         next != m_events.end() && std::ssize(batch.events) < limit && bytes < cachedBatchBytes;
+         ++next) {
+        bytes += (*next)->size;
+        batch.events.push_back(*next);
+    }
+    batch.hasMore = next != m_events.end();
+    batch.upTo = batch.hasMore ? batch.events.back()->position : std::max(after, m_end);
+    return batch;
 }
 
 EventBatch EventFeed::listAfter(EventPosition after, int limit)
@@ -99,22 +146,12 @@ EventBatch EventFeed::listAfter(EventPosition after, int limit)
     {
         const std::lock_guard lock(m_mutex);
         refresh();
-        if (after >= m_begin) {
-            EventBatch batch{.upTo = std::max(after, m_end)};
-            auto next = std::upper_bound(m_events.begin(), m_events.end(), after,
-                                         [](EventPosition position, const SharedEvent &event) {
-                                             return position < event->position;
-                                         });
-            for (; next != m_events.end() && std::ssize(batch.events) < limit; ++next)
-                batch.events.push_back(*next);
-            if (next != m_events.end())
-                batch.upTo = batch.events.back()->position;
-            return batch;
-        }
+        if (after >= m_begin)
+            return listCached(after, limit);
     }
     // This client's position is older than the cache. Query for it separately, without blocking
     // other listeners.
-    return m_unitOfWork.read([&](Transaction &tx) { return readEvents(tx, after, limit); });
+    return read(after, limit);
 }
 
 EventPosition EventFeed::newest()

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "server/audit/change_event.h"
+#include "server/platform/memory/batch_size.h"
 #include "server/platform/transactions/unit_of_work.h"
 #include "server/requests/request_permissions.h"
 
@@ -33,19 +34,22 @@ struct EventBatch
     std::vector<SharedEvent> events = {};
     /// The listener has received everything up to this position.
     domain::EventPosition upTo = {};
+    /// More events may be available immediately.
+    bool hasMore = false;
 };
 
 class EventFeed
 {
 public:
-    explicit EventFeed(const UnitOfWork &unitOfWork) : m_unitOfWork(unitOfWork) {}
+    /// Both arguments must outlive the feed.
+    EventFeed(const UnitOfWork &unitOfWork, memory::Budget &budget);
 
     /// Signals that this server or another one has committed a change. Thread-safe, and never
     /// blocks.
     void noteChange() { ++m_changes; }
 
-    /// Returns at most `limit` events after the given position. Safe from any thread. Throws
-    /// StorageError.
+    /// Returns at most `limit` events after the given position, and fewer if they are large. Safe
+    /// from any thread. Throws StorageError.
     [[nodiscard]] EventBatch listAfter(domain::EventPosition after, int limit);
     /// Returns the start position for a new listener. Throws StorageError.
     [[nodiscard]] domain::EventPosition newest();
@@ -57,11 +61,15 @@ public:
 private:
     using Clock = std::chrono::steady_clock;
 
+    [[nodiscard]] EventBatch read(domain::EventPosition after, int limit);
+    [[nodiscard]] EventBatch listCached(domain::EventPosition after, int limit) const;
     void refresh();
     [[nodiscard]] bool readPage();
     void resetCache();
 
     const UnitOfWork &m_unitOfWork;
+    memory::Budget &m_budget;
+    memory::BatchSize m_batchSize;
     std::atomic<quint64> m_changes = 1;
 
     std::mutex m_mutex;
@@ -69,6 +77,7 @@ private:
     Clock::time_point m_refreshed = {};
     /// Contains the events after `m_begin` up to `m_end`.
     std::deque<SharedEvent> m_events;
+    memory::Claim m_cacheMemory;
     domain::EventPosition m_begin = {};
     domain::EventPosition m_end = {};
 };

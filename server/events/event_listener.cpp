@@ -56,7 +56,7 @@ Result<std::vector<SharedEvent>> EventListener::listNew()
         visible = visibleOf(batch.events);
     }
     m_position = batch.upTo;
-    m_isBehind = batch.events.size() == batchSize;
+    m_isBehind = batch.hasMore;
     return visible;
 }
 

@@ -159,7 +159,7 @@ QJsonObject successOf(int status, const QString &schema, const Route &route,
         headers.insert(u"Link"_s, headerObject(u"`rel=\"next\"` if there are more results."_s));
         headers.insert(QLatin1StringView(contract::remainingLimitHeader),
                        headerObject(u"The `limit` for the remaining results, if the page ended "
-                                    u"early to stay within 32 MiB."_s));
+                                    u"early to stay within 4 MiB."_s));
     }
     if (!headers.isEmpty())
         response.insert(u"headers"_s, headers);
@@ -260,7 +260,7 @@ QJsonObject infoObject()
   Unicode form of accents. Secret paths are compared byte by byte and must not contain invisible characters.
 - **Times** are in UTC (RFC 3339).
 - **Lists** are paginated. A page can have fewer results than `limit`, so follow the `Link` header until a response
-  has none. A page ends early if the next result would take it past 32 MiB, but it still has at least one result. The
+  has none. A page ends early if the next result would take it past 4 MiB, but it still has at least one result. The
   `X-Remaining-Limit` header then contains the `limit` to use for the remaining results.
 - **Errors** are problem documents (RFC 9457) with a stable code in `error`.
 - **OpenAPI extensions:** `x-auth` is the type of credential that an endpoint requires, and `x-permission` is the

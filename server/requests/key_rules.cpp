@@ -19,6 +19,7 @@ namespace {
 
 constexpr qsizetype maxKeyCharacters = 253;
 constexpr qsizetype maxPostedKeyBytes = 1024;
+constexpr qsizetype maxKeyBytesOfRequest = 16 * 1024;
 
 core::Failure refuse(const QString &why, const QString &pointer)
 {
@@ -57,6 +58,15 @@ core::Result<void> checkPostedKeyName(const QString &name)
     return {};
 }
 
+core::Result<void> checkKeyNamesSize(const QStringList &names, const QString &pointer)
+{
+    if (names.join(QString()).toUtf8().size() > maxKeyBytesOfRequest)
+        return refuse(
+            u"The key names in a request can total at most 16 KiB. Split the keys across several requests."_s,
+            pointer);
+    return {};
+}
+
 core::Result<void> checkTargetKeys(const QStringList &names, const QString &pointer)
 {
     if (names.size() > maxKeys)
@@ -70,7 +80,7 @@ core::Result<void> checkTargetKeys(const QStringList &names, const QString &poin
             return refuse(u"The key %1 is listed twice."_s.arg(core::quoted(names[i])), place);
         seen += names[i];
     }
-    return {};
+    return checkKeyNamesSize(names, pointer);
 }
 
 core::Result<api::GeneratedValue> checkGenerated(const api::GeneratedValue &wanted,

@@ -27,8 +27,12 @@ core::Result<void> checkKeyName(const QString &name, const QString &pointer);
 /// read. Fails with 422 invalid_value at `/key_name`. Agent routes return 400 instead.
 core::Result<void> checkPostedKeyName(const QString &name);
 
-/// Checks the key names of a request: at most 100, all valid, no duplicates. `pointer` points to
-/// the list, and errors point to the offending element.
+/// Fails with 422 invalid_value at `pointer` if the names total more than 16 KiB in UTF-8. Lists,
+/// events and jobs all repeat them.
+core::Result<void> checkKeyNamesSize(const QStringList &names, const QString &pointer);
+
+/// Checks the key names of a request: at most 100 and 16 KiB, all valid, no duplicates. `pointer`
+/// points to the list, and errors about one name point to its element.
 core::Result<void> checkTargetKeys(const QStringList &names, const QString &pointer);
 
 /// Checks the keys of a read, including the rules that are specific to its store type.

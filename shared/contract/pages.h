@@ -5,11 +5,11 @@
 
 namespace sb::contract {
 
-/// Released clients reject a larger response, so the server ends a page before it grows past this.
+/// Clients reject a larger response.
 inline constexpr std::ptrdiff_t maxResponseBytes = std::ptrdiff_t{32} * 1024 * 1024;
 
-/// Marks a page that was cut short because of `maxResponseBytes`. Its value is the `limit` with
-/// which to fetch the missing rows.
+/// Marks a page that was cut short because of its size. Its value is the `limit` with which to
+/// fetch the missing rows.
 inline constexpr char remainingLimitHeader[] = "X-Remaining-Limit";
 
 } // namespace sb::contract

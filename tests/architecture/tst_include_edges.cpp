@@ -49,16 +49,17 @@ const QMap<QString, QStringList> layerEdges{
     {u"crypto"_s, {}},
     {u"metrics"_s, {}},
     {u"cluster"_s, {}},
+    {u"memory"_s, {}},
     {u"gitops"_s, {u"domain"_s}},
     {u"kms"_s, {u"crypto"_s, u"config"_s}},
     {u"notify"_s, {u"domain"_s}},
     // The domain rules validate configured values, such as discovery targets.
     {u"config"_s, {u"crypto"_s, u"domain"_s}},
-    {u"storage"_s, {u"domain"_s}},
-    {u"services"_s, {u"domain"_s, u"storage"_s, u"crypto"_s, u"gitops"_s}},
-    {u"http"_s, {u"domain"_s}},
+    {u"storage"_s, {u"domain"_s, u"memory"_s}},
+    {u"services"_s, {u"domain"_s, u"storage"_s, u"crypto"_s, u"gitops"_s, u"memory"_s}},
+    {u"http"_s, {u"domain"_s, u"memory"_s}},
     {u"middleware"_s, {u"http"_s, u"services"_s, u"domain"_s, u"crypto"_s, u"metrics"_s}},
-    {u"handlers"_s, {u"services"_s, u"domain"_s, u"http"_s}},
+    {u"handlers"_s, {u"services"_s, u"domain"_s, u"http"_s, u"memory"_s}},
     {u"openapi"_s, {u"http"_s}},
     {u"sweepers"_s, {u"services"_s, u"storage"_s, u"domain"_s, u"metrics"_s, u"notify"_s}}};
 

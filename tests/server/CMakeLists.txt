@@ -9,7 +9,7 @@ foreach(test execution/tst_fetch_races requests/tst_request_races requests/tst_s
 endforeach()
 foreach(test execution/tst_job_claim kms/tst_pkcs11_kms maintenance/tst_sweepers platform/http/tst_http_load platform/http/tst_http_server
         platform/http/tst_http_stream platform/http/tst_dispatcher platform/http/tst_epoll_loop execution/tst_waiting_claims
-        identity/oidc/tst_simultaneous_logins)
+        identity/oidc/tst_simultaneous_logins platform/http/tst_slow_clients platform/memory/tst_memory_budget)
     sb_add_test(${test} ${server} LABELS threads)
 endforeach()
 sb_add_test(platform/http/tst_http_abuse ${server} LABELS long threads)

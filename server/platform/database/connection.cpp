@@ -1,6 +1,8 @@
 #include "server/platform/database/connection.h"
 
 #include "server/platform/database/conninfo.h"
+#include "server/platform/memory/batch_size.h"
+#include "server/platform/memory/call_memory.h"
 
 #include <algorithm>
 #include <libpq-fe.h>
@@ -11,6 +13,7 @@
 
 #include <QLoggingCategory>
 #include <QRegularExpression>
+#include <QScopeGuard>
 #include <QScopedValueRollback>
 #include <QSqlDriver>
 #include <QSqlError>
@@ -61,22 +64,44 @@ void requireStandardStrings(const PGconn *connection)
                            "DATABASE name SET standard_conforming_strings = on"_s);
 }
 
-/// Returns the rows of a query, copied from the driver's result. We bypass QSqlQuery::value(),
-/// because it drops the microseconds of a timestamp and a leading U+FEFF in a string.
-std::vector<Row> rowsOf(const QSqlQuery &query)
+/// A row's text is converted to UTF-16, copied into several objects and then written as JSON.
+constexpr qint64 memoryPerResultByte = 8;
+
+/// Returns the driver's result, which contains at most one row.
+const PGresult *currentResultOf(const QSqlQuery &query)
 {
-    const auto *result =
-        *static_cast<const PGresult *const *>(query.result()->handle().constData());
-    const std::shared_ptr<const PGresult> copy(
-        PQcopyResult(result, PG_COPYRES_ATTRS | PG_COPYRES_TUPLES), PQclear);
-    if (!copy)
-        throw std::bad_alloc();
+    return *static_cast<const PGresult *const *>(query.result()->handle().constData());
+}
+
+/// Appends the only row of `source` to `target`.
+void appendRow(PGresult *target, int index, const PGresult *source)
+{
+    for (int column = 0; column < PQnfields(source); ++column) {
+        char *value = PQgetisnull(source, 0, column) ? nullptr : PQgetvalue(source, 0, column);
+        if (PQsetvalue(target, index, column, value, PQgetlength(source, 0, column)) == 0)
+            throw std::bad_alloc();
+    }
+}
+
+/// Reads the rows of a query one at a time, so that they count toward the memory budget before they
+/// are all in memory. We bypass QSqlQuery::value(), because it drops the microseconds of a
+/// timestamp and a leading U+FEFF in a string.
+std::vector<Row> rowsOf(QSqlQuery &query)
+{
     std::vector<Row> rows;
-    // Count the rows in the original, because the copy has none if there are no columns.
-    const int count = PQntuples(result);
-    rows.reserve(static_cast<std::size_t>(count));
-    for (int index = 0; index < count; ++index)
-        rows.emplace_back(copy, index);
+    std::shared_ptr<PGresult> copy;
+    qint64 bytes = 0;
+    for (int index = 0; query.next(); ++index) {
+        const PGresult *current = currentResultOf(query);
+        if (!copy)
+            copy.reset(PQcopyResult(current, PG_COPYRES_ATTRS), PQclear);
+        if (!copy)
+            throw std::bad_alloc();
+        appendRow(copy.get(), index, current);
+        bytes += rows.emplace_back(copy, index).size();
+        memory::BatchLimit::check(index + 1, bytes);
+        memory::CallMemory::require(bytes * memoryPerResultByte);
+    }
     return rows;
 }
 
@@ -304,6 +329,8 @@ Connection::Prepared &Connection::prepared(const QString &sql)
     // Preparing happens only once per connection, so don't count it as a round trip of the call
     // that triggers it.
     Prepared statement{.query = QSqlQuery(m_database)};
+    // Makes the driver use libpq's single-row mode. See rowsOf().
+    statement.query.setForwardOnly(true);
     if (!statement.query.prepare(numbered(sql, statement.parameters)))
         throw errorOf(statement.query.lastError());
     return m_prepared.emplace(sql, std::move(statement)).first->second;
@@ -321,19 +348,31 @@ QueryResult Connection::run(const QString &sql, std::span<const SqlValue> values
         query.bindValue(place++, bound);
     }
     ++m_counters->roundTrips;
+    const auto finishing = qScopeGuard([&] { finish(query, ordered); });
     if (!query.exec())
         throw errorOf(query.lastError());
-    QueryResult result{.rows = rowsOf(query), .changed = query.numRowsAffected()};
-    // Release the result and the bound values. Otherwise, the query keeps them until it runs again.
+    std::vector<Row> rows = rowsOf(query);
+    // A statement can still fail after its first rows.
+    if (query.lastError().isValid())
+        throw errorOf(query.lastError());
+    return {.rows = std::move(rows), .changed = query.numRowsAffected()};
+}
+
+/// Discards any unread rows, and releases the result and the bound values. Otherwise, the query
+/// would keep them until it runs again.
+void Connection::finish(QSqlQuery &query, std::span<const SqlValue *const> values)
+{
     (void)query.nextResult();
-    for (int place = 0; const SqlValue *value : ordered) {
+    // After an error, the driver stops reading, so libpq wouldn't notice a closed connection.
+    while (PGresult *rest = PQgetResult(handle()))
+        PQclear(rest);
+    for (int place = 0; const SqlValue *value : values) {
         // Only clear strings and byte arrays, because binding is slow and other values are small.
         if (const int type = value->variant().typeId();
             type == QMetaType::QString || type == QMetaType::QByteArray)
             query.bindValue(place, QVariant());
         ++place;
     }
-    return result;
 }
 
 /// Runs `work`, and retries once on a new connection if PostgreSQL has restarted or crashed since

@@ -95,6 +95,7 @@ private:
     void drop();
     [[nodiscard]] pg_conn *handle() const;
     [[nodiscard]] Prepared &prepared(const QString &sql);
+    void finish(QSqlQuery &query, std::span<const SqlValue *const> values);
     [[nodiscard]] StorageError errorOf(const QSqlError &error);
 
     const DatabaseOptions &m_options;

@@ -124,6 +124,14 @@ std::optional<std::int64_t> microsFrom(QByteArrayView text)
 
 } // namespace
 
+qint64 Row::size() const
+{
+    qint64 bytes = 0;
+    for (int column = 0; column < PQnfields(m_result.get()); ++column)
+        bytes += PQgetlength(m_result.get(), m_index, column);
+    return bytes;
+}
+
 int Row::indexOf(QLatin1StringView column) const
 {
     // First try the column that was read last, and the one after it. Most columns are read in

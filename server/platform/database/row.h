@@ -26,6 +26,8 @@ public:
         : m_result(std::move(result)), m_index(index)
     {}
 
+    /// Returns the size of all values as text, in bytes.
+    [[nodiscard]] qint64 size() const;
     [[nodiscard]] bool isNull(QLatin1StringView column) const;
     /// NULL reads as an empty string.
     [[nodiscard]] QString text(QLatin1StringView column) const;

@@ -1,4 +1,4 @@
-// Memory limits for large request bodies, shared by all connections. Users, agents and agent
+// The part of the memory budget that large request bodies can use. Users, agents and agent
 // reports each have their own share, so that no group can block another's work in flight. A single
 // identity may use only part of a share, no matter how many connections it opens or how slowly it
 // sends. A body that doesn't fit waits in a queue.

@@ -1,8 +1,8 @@
 #include "server/platform/http/client_connection.h"
 
-#include "server/platform/http/api_server.h"
 #include "server/platform/http/error_mapping.h"
 #include "server/platform/http/server.h"
+#include "server/platform/memory/call_memory.h"
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
 
@@ -26,6 +26,10 @@ namespace {
 ClientConnection *latestConnection = nullptr;
 
 constexpr qsizetype maxIdLength = 128;
+/// A body is parsed, copied into objects and then into SQL statements.
+constexpr qint64 memoryPerBodyByte = 4;
+/// Closing a connection that holds less than this would free too little to matter.
+constexpr qint64 minBytesToDrop = 8 * 1024;
 
 /// Returns a header's value if it consists of visible ASCII characters, and otherwise an empty
 /// string.
@@ -178,6 +182,7 @@ void ClientConnection::inspectInput()
         m_isUnread = true;
         stopQtReading();
     }
+    updateMemory();
 }
 
 void ClientConnection::inspectHead()
@@ -370,6 +375,7 @@ void ClientConnection::makeRoom(const QString &identity)
 void ClientConnection::letBodyIn()
 {
     enter(State::Body);
+    updateMemory();
     if (m_call.isComplete) {
         handle();
         return;
@@ -425,7 +431,10 @@ void ClientConnection::handle()
     else
         dispatch(
             m_call.request->route->workerPool,
-            [request = m_call.request, &pipeline] { return pipeline(*request); },
+            [request = m_call.request, &pipeline] {
+                memory::CallMemory::require(request->body.size() * memoryPerBodyByte);
+                return pipeline(*request);
+            },
             [this](Response response) { respond(std::move(response)); },
             [&server = m_server, call = m_call] { log(server, call, clientClosed, 0); });
 }
@@ -437,9 +446,16 @@ void ClientConnection::dispatch(WorkerPool workerPool, Dispatcher::Work work, Di
     const auto &senderOf = m_server.m_options.senderOf;
     if (senderOf && !m_call.sender)
         m_call.sender = senderOf(*m_call.request);
+    // Probes share their workers with streams, so those must never wait.
+    const auto whenFull =
+        workerPool == WorkerPool::Stream ? memory::WhenFull::Continue : memory::WhenFull::Wait;
+    auto chargedWork = [&budget = *m_server.m_options.memory, whenFull, work = std::move(work)] {
+        const memory::CallMemory charged(budget, whenFull);
+        return work();
+    };
     m_server.m_dispatcher.run({.workerPool = workerPool,
                                .sender = m_call.sender.value_or(Sender()),
-                               .work = std::move(work),
+                               .work = std::move(chargedWork),
                                .done =
                                    [self = QPointer<ClientConnection>(this), done = std::move(done),
                                     ifGone = std::move(ifGone)](Response response) {
@@ -450,6 +466,30 @@ void ClientConnection::dispatch(WorkerPool workerPool, Dispatcher::Work work, Di
                                    },
                                .isGone = [gone = m_isGone] { return gone->load(); },
                                .requestId = m_call.request->call.requestId});
+}
+
+/// Tells the server how much this connection holds. Large bodies are counted by BodyBudget.
+void ClientConnection::updateMemory()
+{
+    // The socket, Qt's server and this class each keep a copy of the request.
+    const qint64 input =
+        3 * (m_call.headSize + std::clamp<qint64>(m_call.bodyReceived, 0,
+                                                  m_server.m_options.limits.uncheckedBodyBytes));
+    // A buffer is only freed once all of it has been sent.
+    const qint64 output =
+        unsentInSocket() + (m_backlog.isShared ? 0 : m_backlog.bytes.size()) + m_call.secret.size();
+    const qint64 held = m_state == State::Gone ? 0 : input + output + m_tlsBufferBytes;
+    m_server.updateMemory(held - std::exchange(m_heldBytes, held));
+}
+
+bool ClientConnection::isWorthDropping() const
+{
+    // A large body has reserved its room, so it may finish.
+    const bool waitsForClient =
+        m_state == State::Head || m_state == State::Lingering || unsent() > 0 ||
+        (m_state == State::Body &&
+         m_call.bodyReceived <= m_server.m_options.limits.uncheckedBodyBytes);
+    return waitsForClient && m_heldBytes >= minBytesToDrop;
 }
 
 void ClientConnection::checkDeadlines(Clock::time_point now)
@@ -511,7 +551,9 @@ void ClientConnection::end()
     *m_isGone = true;
     // Qt 6.8 requires the responder to be destroyed before it deletes the socket.
     m_responder.reset();
+    m_backlog = {};
     m_server.m_bodies.leave(this);
+    updateMemory();
     m_server.forget(this);
     m_socket.deleteLater();
 }

@@ -4,6 +4,7 @@
 // stops Qt from reading it.
 #pragma once
 
+#include "server/platform/http/api_server.h"
 #include "server/platform/http/chunk_check.h"
 #include "server/platform/http/dispatcher.h"
 #include "server/platform/http/head_parser.h"
@@ -47,6 +48,12 @@ public:
     void closeWhenIdle();
     /// Closes the connection at once, even with a request in progress.
     void giveUp();
+
+    /// Returns whether the connection holds a notable amount of memory while it waits for its
+    /// client.
+    [[nodiscard]] bool isWorthDropping() const;
+
+    [[nodiscard]] Clock::time_point waitingSince() const { return m_since; }
 
 private:
     enum class State {
@@ -94,6 +101,15 @@ private:
         qint64 bytesSent = 0;
     };
 
+    /// The part of a response that the socket doesn't have yet.
+    struct Backlog
+    {
+        QByteArray bytes = {};
+        qsizetype offset = 0;
+        /// True for a cached document, which takes no extra memory.
+        bool isShared = false;
+    };
+
     void inspectInput();
     void inspectHead();
     void inspectBody(qint64 fresh);
@@ -109,11 +125,16 @@ private:
     void refuse(const core::Error &error);
     void refuse(const Response &response);
     void respond(Response response);
+    void noteTlsBuffers(const Response &response);
+    void writeResponse(const Response &response, Headers headers, bool isCached);
+    void feedSocket();
     void pull();
     void send(const Piece &piece);
     void writeStream(const QByteArray &bytes);
     void finishStream();
+    [[nodiscard]] qint64 unsentInSocket() const;
     [[nodiscard]] qint64 unsent() const;
+    void updateMemory();
     void written();
     void nextRequest();
     void stopQtReading();
@@ -133,6 +154,11 @@ private:
     Call m_call;
     std::optional<QHttpServerResponder> m_responder;
     std::optional<RunningStream> m_stream;
+    Backlog m_backlog;
+    /// Only closing the connection frees these.
+    qint64 m_tlsBufferBytes = 0;
+    /// What the server has charged to the memory budget for this connection.
+    qint64 m_heldBytes = 0;
     bool m_keepAlive = true;
     /// True if the client may still be sending data that we won't read.
     bool m_isUnread = false;

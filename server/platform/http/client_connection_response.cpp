@@ -1,6 +1,5 @@
 // The second half of handling a request: sending the response and moving the connection to its next
 // state.
-#include "server/platform/http/api_server.h"
 #include "server/platform/http/client_connection.h"
 #include "server/platform/http/error_mapping.h"
 #include "server/platform/http/server.h"
@@ -26,6 +25,9 @@ constexpr qint64 lowWater = 32 * 1024;
 /// socket copies smaller responses into a block that it keeps. For larger ones, it shares our
 /// buffer instead, so the secret's memory can be wiped and freed once it's sent.
 constexpr qsizetype minShared = 4096;
+/// The socket gets a response in slices of this size. It copies what it's given, and OpenSSL's
+/// buffers keep their largest size for as long as the connection is open.
+constexpr qsizetype sliceBytes = 32 * 1024;
 
 QByteArray cacheControlOf(const Response &response, const Request &request)
 {
@@ -98,11 +100,15 @@ void ClientConnection::refuse(const Response &response)
     m_server.m_bodies.leave(this);
     enter(State::Writing);
     m_socket.write(bytes);
+    updateMemory();
 }
 
 void ClientConnection::respond(Response response)
 {
     const Request &request = *m_call.request;
+    // No other thread is involved in such a route, so only a cache can share the body.
+    const bool isCached = request.route && request.route->workerPool == WorkerPool::Loop &&
+                          !response.body.isDetached();
     // HTTP/1.0 has no chunked encoding, so closing the connection marks the end of a stream. But
     // nginx, which uses HTTP/1.0 by default, treats any end of a TLS connection as a clean one,
     // even a reset. It does understand chunks, so we send them to proxies despite RFC 9112, section
@@ -123,6 +129,8 @@ void ClientConnection::respond(Response response)
     const bool isHead = request.method == Method::Head;
     const bool hasContent = response.status != 204 && response.status != 304;
     const bool isChunked = isStream && readsChunks;
+    if (m_server.m_options.tls)
+        noteTlsBuffers(response);
     if (m_server.m_isDraining || (isStream && m_call.head.isOldVersion))
         m_keepAlive = false;
     Headers headers = headersOf(response, request, m_keepAlive, m_server.m_options.tls.has_value());
@@ -130,20 +138,14 @@ void ClientConnection::respond(Response response)
         headers.emplace_back("Transfer-Encoding", "chunked");
     else if (isHead && hasContent && !isStream)
         headers.emplace_back("Content-Length", QByteArray::number(response.body.size()));
-    const qint64 before = m_socket.bytesToWrite();
-    if (response.secretBody && !isHead) {
-        m_call.secret = response.body.leftJustified(minShared, ' ');
-        headers.emplace_back("Content-Length", QByteArray::number(m_call.secret.size()));
+    const qint64 before = unsent();
+    if (isStream || isHead || !hasContent)
         ApiServer::writeHead(*m_responder, m_socket, response.status, headers);
-        m_socket.write(m_call.secret);
-    } else if (isStream || isHead || !hasContent) {
-        ApiServer::writeHead(*m_responder, m_socket, response.status, headers);
-    } else {
-        ApiServer::write(*m_responder, m_socket, response.status, std::move(headers),
-                         response.body);
-    }
+    else
+        writeResponse(response, std::move(headers), isCached);
+    feedSocket();
     if (!isStream || isHead) {
-        log(m_server, m_call, response.status, m_socket.bytesToWrite() - before);
+        log(m_server, m_call, response.status, unsent() - before);
         enter(State::Writing);
         return;
     }
@@ -157,6 +159,54 @@ void ClientConnection::respond(Response response)
         finishStream();
     else
         pull();
+}
+
+/// Estimates how far this call makes OpenSSL's buffers grow.
+void ClientConnection::noteTlsBuffers(const Response &response)
+{
+    // A request's body passes through them in pieces no larger than the kernel's receive buffer.
+    constexpr qint64 maxPieceBytes = 6 * memory::mebibyte;
+    const qint64 received = std::min<qint64>(m_call.request->body.size(), maxPieceBytes);
+    const qint64 sent =
+        response.secretBody ? response.body.size() : std::min(response.body.size(), sliceBytes);
+    m_tlsBufferBytes = std::max(m_tlsBufferBytes, received + sent);
+}
+
+void ClientConnection::writeResponse(const Response &response, Headers headers, bool isCached)
+{
+    if (!response.secretBody && response.body.size() <= sliceBytes) {
+        ApiServer::write(*m_responder, m_socket, response.status, std::move(headers),
+                         response.body);
+        return;
+    }
+    const QByteArray body = response.body.size() < minShared
+                                ? response.body.leftJustified(minShared, ' ')
+                                : response.body;
+    headers.emplace_back("Content-Length", QByteArray::number(body.size()));
+    ApiServer::writeHead(*m_responder, m_socket, response.status, headers);
+    if (response.secretBody) {
+        m_call.secret = body;
+        m_socket.write(m_call.secret);
+    } else {
+        m_backlog = {.bytes = body, .isShared = isCached};
+    }
+}
+
+/// Passes the next slice of the backlog to the socket, once that has nearly run out of bytes to
+/// send.
+void ClientConnection::feedSocket()
+{
+    if (!m_backlog.bytes.isEmpty() && unsentInSocket() < sliceBytes / 2) {
+        const QByteArrayView slice =
+            QByteArrayView(m_backlog.bytes)
+                .sliced(m_backlog.offset,
+                        std::min(sliceBytes, m_backlog.bytes.size() - m_backlog.offset));
+        m_socket.write(slice.data(), slice.size());
+        m_backlog.offset += slice.size();
+        if (m_backlog.offset == m_backlog.bytes.size())
+            m_backlog = {};
+    }
+    updateMemory();
 }
 
 /// Fetches the next piece once the client has received most of the previous ones, so that a slow
@@ -205,7 +255,8 @@ void ClientConnection::writeStream(const QByteArray &bytes)
     if (unsent() == 0)
         m_since = Clock::now();
     m_stream->bytesSent += bytes.size();
-    m_socket.write(bytes);
+    m_backlog = {.bytes = QByteArray(m_backlog.bytes.sliced(m_backlog.offset) + bytes)};
+    feedSocket();
 }
 
 /// Ends the stream, and writes one access log entry for all of it.
@@ -219,16 +270,22 @@ void ClientConnection::finishStream()
     written();
 }
 
-/// Returns the number of bytes, encrypted or not, that have not reached the kernel.
-qint64 ClientConnection::unsent() const
+qint64 ClientConnection::unsentInSocket() const
 {
     const auto *tls = qobject_cast<const QSslSocket *>(&m_socket);
     return m_socket.bytesToWrite() + (tls ? tls->encryptedBytesToWrite() : 0);
 }
 
+/// Returns the number of bytes, encrypted or not, that have not reached the kernel.
+qint64 ClientConnection::unsent() const
+{
+    return unsentInSocket() + m_backlog.bytes.size() - m_backlog.offset;
+}
+
 void ClientConnection::written()
 {
     m_since = Clock::now();
+    feedSocket();
     if (m_stream)
         pull();
     if (m_state != State::Writing || unsent() > 0)
@@ -244,6 +301,7 @@ void ClientConnection::nextRequest()
     m_server.m_bodies.leave(this);
     m_call = {};
     enter(State::Head);
+    updateMemory();
     m_socket.setReadBufferSize(m_server.m_options.limits.headBytes);
     m_responder.reset();
     // Make Qt's server discard the last request by emitting readyRead. Without new bytes, the

@@ -21,10 +21,9 @@ struct Limits
     int handshakes = 400;
     Milliseconds handshake{10'000};
     /// Bodies larger than this, and requests with `Expect: 100-continue`, need a valid credential
-    /// before the body is read. Only these larger bodies count toward the limits below. Memory for
-    /// smaller ones is bounded by the connection limit.
+    /// before the body is read. Only these larger bodies wait for room in the shares below.
     qint64 uncheckedBodyBytes = 64 * 1024;
-    /// Limits for all connections together, 64 MiB in total. See BodyBudget.
+    /// The shares of the memory budget that large bodies can use, 64 MiB in total. See BodyBudget.
     qint64 userBodyBytes = 16LL * 1024 * 1024;
     qint64 agentBodyBytes = 8LL * 1024 * 1024;
     qint64 reportBodyBytes = 8LL * 1024 * 1024;
@@ -32,6 +31,9 @@ struct Limits
     qint64 largeReportBodyBytes = 32LL * 1024 * 1024;
     /// A large body is rejected if no room frees up for it within this time.
     Milliseconds bodyRoom{8'000};
+    /// While the memory budget is exceeded, slow clients are disconnected until all connections
+    /// together hold no more than this.
+    qint64 guaranteedConnectionBytes = 32LL * 1024 * 1024;
     Milliseconds head{10'000};
     /// After this grace period, a body must have arrived at an average rate of at least
     /// `bodyBytesPerSecond`.

@@ -2,6 +2,9 @@
 
 #include "server/platform/http/client_connection.h"
 
+#include <algorithm>
+#include <netinet/in.h>
+#include <netinet/tcp.h>
 #include <sys/socket.h>
 #include <unistd.h>
 #include <utility>
@@ -20,6 +23,15 @@ Q_LOGGING_CATEGORY(tlsLog, "sb.tls")
 
 constexpr int backlog = 4096;
 
+/// Keeps the kernel from buffering megabytes for a slow client. The budget can't see that memory,
+/// but a container's limit includes it.
+void limitUnsentBytes(qintptr descriptor)
+{
+    constexpr int bytes = 128 * 1024;
+    (void)::setsockopt(static_cast<int>(descriptor), IPPROTO_TCP, TCP_NOTSENT_LOWAT, &bytes,
+                       sizeof bytes);
+}
+
 } // namespace
 
 Server::Server(ServerOptions options, const RouteTable &routes)
@@ -31,8 +43,12 @@ Server::Server(ServerOptions options, const RouteTable &routes)
         const auto now = std::chrono::steady_clock::now();
         for (ClientConnection *connection : QSet<ClientConnection *>(m_connections))
             connection->checkDeadlines(now);
+        // Running calls can also fill the budget.
+        dropSlowClients();
     });
     m_sweep.start(m_options.limits.sweep);
+    m_drop.setSingleShot(true);
+    connect(&m_drop, &QTimer::timeout, this, &Server::dropSlowClients);
 }
 
 Server::~Server()
@@ -81,6 +97,7 @@ void Server::incomingConnection(qintptr descriptor)
         ::close(static_cast<int>(descriptor));
         return;
     }
+    limitUnsentBytes(descriptor);
     auto *tls = m_options.tls ? new QSslSocket(this) : nullptr;
     QTcpSocket *socket = tls ? tls : new QTcpSocket(this);
     socket->setSocketDescriptor(descriptor);
@@ -123,6 +140,34 @@ void Server::forget(ClientConnection *connection)
         finishDrain();
 }
 
+void Server::updateMemory(qint64 addedConnectionBytes)
+{
+    m_connectionBytes += addedConnectionBytes;
+    m_memory.resize(m_connectionBytes + m_bodies.taken());
+    if (holdsTooMuch() && !m_drop.isActive())
+        m_drop.start(0);
+}
+
+bool Server::holdsTooMuch() const
+{
+    return m_connectionBytes > m_options.limits.guaranteedConnectionBytes &&
+           m_options.memory->isExceeded();
+}
+
+/// Makes room in the budget, starting with the client that has kept the server waiting the longest.
+void Server::dropSlowClients()
+{
+    if (!holdsTooMuch())
+        return;
+    std::vector<ClientConnection *> slow(m_connections.begin(), m_connections.end());
+    std::erase_if(slow, [](const ClientConnection *each) { return !each->isWorthDropping(); });
+    std::ranges::sort(slow, {}, &ClientConnection::waitingSince);
+    for (auto next = slow.begin(); next != slow.end() && holdsTooMuch(); ++next) {
+        ++m_dropped;
+        (*next)->giveUp();
+    }
+}
+
 void Server::beginDrain(Milliseconds grace)
 {
     if (std::exchange(m_isDraining, true))
@@ -152,7 +197,9 @@ ServerStats Server::figures() const
             .queuedIdentityProvider = m_dispatcher.queued(WorkerPool::IdentityProvider),
             .parked = m_dispatcher.parked(),
             .bodyBytesInFlight = m_bodies.taken(),
+            .budgetBytesUsed = m_options.memory->used(),
             .refusedConnections = m_refused,
+            .droppedConnections = m_dropped,
             .handshakes = m_handshakes.size(),
             .failedHandshakes = m_failedHandshakes};
 }

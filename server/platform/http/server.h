@@ -6,9 +6,11 @@
 #include "server/platform/http/body_budget.h"
 #include "server/platform/http/dispatcher.h"
 #include "server/platform/http/router.h"
+#include "server/platform/memory/budget.h"
 #include "shared/core/result.h"
 
 #include <functional>
+#include <memory>
 #include <optional>
 
 #include <QHostAddress>
@@ -45,6 +47,7 @@ struct ServerOptions
     /// True if all requests come through a proxy, whether or not their headers show it.
     bool isBehindProxy = false;
     Limits limits = {};
+    std::shared_ptr<memory::Budget> memory = std::make_shared<memory::Budget>();
     WorkerSettings workers = {};
     Pipeline pipeline = {};
     /// If not set, large bodies are read without a credential check.
@@ -69,7 +72,9 @@ struct ServerStats
     qsizetype queuedIdentityProvider = 0;
     qsizetype parked = 0;
     qint64 bodyBytesInFlight = 0;
+    qint64 budgetBytesUsed = 0;
     quint64 refusedConnections = 0;
+    quint64 droppedConnections = 0;
     qsizetype handshakes = 0;
     quint64 failedHandshakes = 0;
 };
@@ -115,17 +120,27 @@ private:
     [[nodiscard]] Milliseconds idleTimeout() const;
     void startHandshake(QSslSocket *socket, ClientConnection *connection);
     void forget(ClientConnection *connection);
+    void updateMemory(qint64 addedConnectionBytes);
+    [[nodiscard]] bool holdsTooMuch() const;
+    void dropSlowClients();
     void finishDrain();
 
     ServerOptions m_options;
     Router m_router;
     ApiServer m_qtServer;
     BodyBudget m_bodies;
+    /// What the connections hold, apart from large bodies.
+    qint64 m_connectionBytes = 0;
+    /// Both of the above.
+    memory::Claim m_memory{*m_options.memory};
+    /// Defers dropSlowClients(), because Qt's server may be in the middle of reading a connection.
+    QTimer m_drop;
     QSet<ClientConnection *> m_connections;
     /// Connections in their TLS handshake, oldest first.
     QList<ClientConnection *> m_handshakes;
     QTimer m_sweep;
     quint64 m_refused = 0;
+    quint64 m_dropped = 0;
     quint64 m_failedHandshakes = 0;
     bool m_isDraining = false;
     bool m_isDrained = false;

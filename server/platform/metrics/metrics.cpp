@@ -90,6 +90,11 @@ struct Metrics::Series
               "Size of request bodies that are in memory or still expected.");
     prometheus::Counter &refused = counter("sb_http_connections_refused_total",
                                            "Connections rejected because there were too many.");
+    prometheus::Gauge &budgetBytes =
+        gauge("sb_memory_budget_used_bytes", "Memory that is held on behalf of callers.");
+    prometheus::Counter &dropped =
+        counter("sb_http_connections_dropped_total",
+                "Slow clients disconnected because the memory budget was full.");
     prometheus::Gauge &handshakes = gauge("sb_tls_handshakes", "TLS handshakes in progress.");
     prometheus::Counter &failedHandshakes =
         counter("sb_tls_handshakes_failed_total", "Failed TLS handshakes.");
@@ -290,6 +295,7 @@ QByteArray Metrics::text(const EdgeStats &edge, const PoolStats &pool)
     };
     raiseTo(series.cpu, own.cpuSeconds);
     raiseTo(series.refused, static_cast<double>(edge.refusedConnections));
+    raiseTo(series.dropped, static_cast<double>(edge.droppedConnections));
     raiseTo(series.connected, static_cast<double>(pool.opened));
     raiseTo(series.notConnected, static_cast<double>(pool.failed));
     raiseTo(series.outOfRoom, static_cast<double>(pool.outOfRoom));
@@ -312,6 +318,7 @@ QByteArray Metrics::text(const EdgeStats &edge, const PoolStats &pool)
     series.queuedPassword.Set(static_cast<double>(edge.queuedPassword));
     series.queuedIdentityProvider.Set(static_cast<double>(edge.queuedIdentityProvider));
     series.waitingCalls.Set(static_cast<double>(edge.waitingCalls));
+    series.budgetBytes.Set(static_cast<double>(edge.budgetBytes));
     series.bodyBytes.Set(static_cast<double>(edge.bodyBytes));
     m_database->updateAge();
     return QByteArray::fromStdString(

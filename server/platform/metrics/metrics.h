@@ -24,7 +24,9 @@ struct EdgeStats
     qint64 queuedIdentityProvider = 0;
     qint64 waitingCalls = 0;
     qint64 bodyBytes = 0;
+    qint64 budgetBytes = 0;
     quint64 refusedConnections = 0;
+    quint64 droppedConnections = 0;
     qint64 handshakes = 0;
     quint64 failedHandshakes = 0;
 };

@@ -1,5 +1,6 @@
 #include "server/platform/rest/paging.h"
 
+#include "server/platform/memory/call_memory.h"
 #include "shared/contract/pages.h"
 #include "shared/contract/routes.h"
 
@@ -100,10 +101,6 @@ QString cursorText(const std::optional<QStringList> &nextKeys)
     return nextKeys ? domain::encodeSortKeys(*nextKeys) : QString();
 }
 
-PageWriter::PageWriter(int limit, int batchSize)
-    : m_remainingLimit(limit), m_batchSize(batchSize), m_batchLimit(std::min(limit, batchSize))
-{}
-
 int PageWriter::countRowsThatFit(const Batch &batch) const
 {
     // The first row needs no comma.
@@ -111,7 +108,7 @@ int PageWriter::countRowsThatFit(const Batch &batch) const
     int count = 0;
     for (const QByteArray &row : batch.rows) {
         size += 1 + row.size();
-        if (size > maxResponseBytes)
+        if (size > maxPageBytes)
             break;
         ++count;
     }
@@ -127,18 +124,20 @@ bool PageWriter::add(Batch batch)
         // A page always includes at least one row, however large, so that the caller can get past
         // it.
         const int minLimit = m_rows.isEmpty() ? 1 : 0;
-        if (m_batchLimit > minLimit) {
-            m_batchLimit = std::clamp(fitting, minLimit, m_batchLimit - 1);
+        if (batch.limit > minLimit) {
+            m_batchLimit = std::clamp(fitting, minLimit, batch.limit - 1);
             return false;
         }
     }
     for (const QByteArray &row : batch.rows)
         m_rows.append(m_rows.isEmpty() ? "" : ",").append(row);
+    // A buffer that grows is briefly in memory twice.
+    memory::CallMemory::require(2 * m_rows.size());
     m_nextCursor = batch.nextCursor;
     // A batch can have fewer rows than its limit, for example when a search has scanned many rows.
     // It still counts in full, which limits the work for one call.
-    m_remainingLimit -= m_batchLimit;
-    m_batchLimit = m_isFull || m_nextCursor.isEmpty() ? 0 : std::min(m_remainingLimit, m_batchSize);
+    m_remainingLimit -= batch.limit;
+    m_batchLimit = m_isFull || m_nextCursor.isEmpty() ? 0 : m_remainingLimit;
     return true;
 }
 
@@ -147,6 +146,8 @@ http::Response PageWriter::take(const http::Request &request)
     const QByteArray opening = m_envelope.startsWith('[') ? "["_ba : R"("items":[)"_ba;
     const qsizetype rowsAt = m_envelope.indexOf(opening) + opening.size();
     m_rows.prepend(m_envelope.first(rowsAt)).append(m_envelope.sliced(rowsAt));
+    // The budget counts a response by its size, so release the spare capacity.
+    m_rows.squeeze();
     http::Response response = http::Response::json(std::move(m_rows));
     if (m_nextCursor.isEmpty())
         return response;

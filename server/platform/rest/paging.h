@@ -6,21 +6,25 @@
 #include "server/platform/http/refusal.h"
 #include "server/platform/http/request.h"
 #include "server/platform/http/response.h"
+#include "server/platform/memory/batch_size.h"
 #include "shared/api/object_json.h"
 #include "shared/codec/json_writer.h"
 
 #include <concepts>
 #include <optional>
+#include <utility>
 
 namespace sb::handlers {
 
 /// Largest value of `limit`.
 inline constexpr int maxPageSize = 1000;
 
+/// A page ends before it grows past this, unless it has only one row.
+inline constexpr qsizetype maxPageBytes = 4 * memory::mebibyte;
+
 /// Batch size for lists whose rows contain a request's secret keys and free text, which can take
-/// 200 kB per row. Loading a thousand such rows at once would push the server's memory use past a
-/// gigabyte. Each batch has its own transaction, so the list must be sorted by something that never
-/// changes.
+/// 200 kB per row. It limits what PostgreSQL sends in vain when a batch turns out to be too large.
+/// Each batch has its own transaction, so the list must be sorted by something that never changes.
 inline constexpr int largeRowsPerBatch = 200;
 
 /// Returns 400 invalid_query for a limit outside 1–1,000 or an invalid cursor.
@@ -42,13 +46,14 @@ template <typename Row, typename Cursor> struct WrappedPage
 template <typename Row, typename Cursor>
 WrappedPage(std::vector<Row>, std::optional<Cursor>, QByteArray) -> WrappedPage<Row, Cursor>;
 
-/// Collects a page's rows, and ends the page early if the next row would make it too large for
-/// clients.
+/// Collects a page's rows, and ends the page early if the next row would make it too large.
 class PageWriter
 {
 public:
     struct Batch
     {
+        /// The limit that the batch was loaded with.
+        int limit = 0;
         /// Each row as JSON.
         std::vector<QByteArray> rows = {};
         /// Empty at the end of the list.
@@ -57,9 +62,9 @@ public:
         QByteArray envelope = "[]";
     };
 
-    PageWriter(int limit, int batchSize);
+    explicit PageWriter(int limit) : m_remainingLimit(limit), m_batchLimit(limit) {}
 
-    /// Returns the limit for the next batch, or 0 if the page is complete.
+    /// Returns the highest limit for the next batch, or 0 if the page is complete.
     [[nodiscard]] int batchLimit() const { return m_batchLimit; }
 
     /// Adds the batch to the page, or returns false if it doesn't fit. The caller must then reload
@@ -72,7 +77,6 @@ private:
     [[nodiscard]] int countRowsThatFit(const Batch &batch) const;
 
     int m_remainingLimit;
-    int m_batchSize;
     int m_batchLimit;
     bool m_isFull = false;
     QByteArray m_envelope;
@@ -94,12 +98,17 @@ template <AnyPageRequest Wanted, typename List>
 [[nodiscard]] http::Response respondWithPage(const http::Request &request, Wanted wanted,
                                              const List &list, int batchSize = maxPageSize)
 {
-    PageWriter page(wanted.limit, batchSize);
+    PageWriter page(wanted.limit);
+    memory::BatchSize batches(batchSize);
+    bool isFirstBatch = true;
     codec::JsonWriter json;
     while (page.batchLimit() > 0) {
-        wanted.limit = page.batchLimit();
-        const auto found = list(wanted);
-        PageWriter::Batch batch{.nextCursor = cursorText(found.next)};
+        const auto found = batches.load(page.batchLimit(), [&](int limit) {
+            wanted.limit = limit;
+            wanted.isFirstBatch = std::exchange(isFirstBatch, false);
+            return list(wanted);
+        });
+        PageWriter::Batch batch{.limit = wanted.limit, .nextCursor = cursorText(found.next)};
         if constexpr (requires { found.envelope; })
             batch.envelope = found.envelope;
         for (const auto &item : found.items) {
@@ -108,7 +117,6 @@ template <AnyPageRequest Wanted, typename List>
         }
         if (page.add(std::move(batch)))
             wanted.after = found.next;
-        wanted.isFirstBatch = false;
     }
     return page.take(request);
 }

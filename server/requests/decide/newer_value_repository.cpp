@@ -16,6 +16,18 @@ QString typesWithValueKey()
     return u"'%1'::jsonb"_s.arg(jsonText(api::providerTypesWith(&api::ProviderType::hasValueKey)));
 }
 
+QString newerValuesOf(const QString &sameIds)
+{
+    return u"jsonb_build_object('keys', sb_newer_values(r, %1, %2))"_s.arg(sameIds,
+                                                                           typesWithValueKey());
+}
+
+QString columnWith(const QString &expression)
+{
+    return u"CASE WHEN r.type = 'patch' AND r.status IN ('pending', 'approved') THEN %1 END AS newer_values"_s
+        .arg(expression);
+}
+
 std::optional<core::Timestamp> timeOfMicros(const QJsonValue &micros)
 {
     return micros.isDouble() ? std::optional(core::Timestamp{micros.toInteger()}) : std::nullopt;
@@ -58,10 +70,27 @@ domain::ChangesSince changesFrom(const Row &row)
 
 QString newer_values::column(const QString &sameIds)
 {
-    return uR"(
-        CASE WHEN r.type = 'patch' AND r.status IN ('pending', 'approved')
-             THEN jsonb_build_object('keys', sb_newer_values(r, %1, %2)) END AS newer_values)"_s
-        .arg(sameIds, typesWithValueKey());
+    return columnWith(newerValuesOf(sameIds));
+}
+
+QString newer_values::boundedColumn()
+{
+    // Each of the request's keys is compared with each write, so fewer keys allow more writes.
+    return columnWith(uR"(
+        CASE WHEN EXISTS (
+            SELECT FROM unnest(same_ids) AS one (id),
+                 coalesce((SELECT sb_ts(min(value::bigint)) FROM jsonb_each_text(r.kept_since)), r.created_at) AS oldest,
+                 LATERAL (SELECT FROM access_requests n
+                          WHERE n.secret_id = one.id AND (n.status = 'executed' OR n.outcome = 'unknown') AND n.finished_at > oldest AND n.type = 'patch'
+                          UNION ALL
+                          SELECT FROM outside_versions o WHERE o.secret_id = one.id AND o.written_at > oldest OFFSET 0) AS writes
+            OFFSET greatest(100 / greatest(jsonb_array_length(r.target_keys), 1), 3))
+        THEN '{"is_skipped": true}' ELSE %1 END)"_s.arg(newerValuesOf(u"same_ids"_s)));
+}
+
+bool newer_values::hasUncomparedWrites(const Row &row)
+{
+    return row.jsonObject("newer_values"_L1).contains("is_skipped"_L1);
 }
 
 QString newer_values::deletedSinceColumn()

@@ -33,7 +33,12 @@ namespace newer_values {
 /// Returns the SQL column that `from` reads, for the request `r`. `sameIds` is an expression for
 /// sb_same_secrets of its secret.
 [[nodiscard]] QString column(const QString &sameIds);
+/// Like `column`, for lists with a column `same_ids`. It skips a request whose secret has changed
+/// many times, so never base a vote or a claim on it.
+[[nodiscard]] QString boundedColumn();
 [[nodiscard]] std::vector<domain::NewerValue> from(const Row &row);
+/// Returns whether `boundedColumn` skipped the request.
+[[nodiscard]] bool hasUncomparedWrites(const Row &row);
 /// Returns the SQL column `deleted_since`, for a request `r` next to a column `same_ids`. It's true
 /// even if the secret has been restored, because a secret with its name may be a different one.
 [[nodiscard]] QString deletedSinceColumn();

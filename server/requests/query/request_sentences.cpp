@@ -447,6 +447,14 @@ void addWarning(api::AccessRequest &request, const QString &code)
         warningTextFor(request, code, request.quorum ? request.quorum->warning : QString()));
 }
 
+void warnOfManyOpenChanges(api::AccessRequest &request, int moreThan)
+{
+    addWarningText(
+        request, u"other_request_waits"_s,
+        u"More than %1 other open requests change this secret, and some of them may change the same keys."_s
+            .arg(moreThan));
+}
+
 void addSecretWarnings(api::AccessRequest &request, const SecretFacts &facts,
                        const std::optional<api::KeyChanges> &changes)
 {

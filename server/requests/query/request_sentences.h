@@ -13,6 +13,8 @@ QString warningTextFor(const api::AccessRequest &request, const QString &code,
                        const QString &aboutGroups);
 /// Adds a code to `warnings`, with its text and its level.
 void addWarning(api::AccessRequest &request, const QString &code);
+/// Adds `other_request_waits` for a secret with too many open changes to compare them all.
+void warnOfManyOpenChanges(api::AccessRequest &request, int moreThan);
 /// Adds the warnings about the secret and about the keys in `changes`.
 void addSecretWarnings(api::AccessRequest &request, const SecretFacts &facts,
                        const std::optional<api::KeyChanges> &changes);

@@ -28,30 +28,36 @@ const QString writesSameKey = uR"(
         OR n.deletes_secret OR r.deletes_secret OR n.restores_secret OR r.restores_secret
         OR n.target_provider_config @> '{"wholeValue": true}' OR r.target_provider_config @> '{"wholeValue": true}'))"_s;
 
-/// SQL expression that `otherRequestIn` parses: a request `n` that writes one of the keys of patch
-/// `r` and matches %1.
-const QString otherWriter = uR"(
-    CASE WHEN r.type = 'patch' THEN (
-        SELECT found.other FROM unnest(same_ids) AS one (id) CROSS JOIN LATERAL (
-            SELECT jsonb_build_object('id', n.id, 'requester_id', n.requester_id) AS other
-            FROM access_requests n WHERE n.secret_id = one.id AND )"_s +
-                            writesSameKey + uR"( AND %1 OFFSET 0) AS found
-        LIMIT 1) END)"_s;
+/// The JSON that `otherRequestIn` parses, for a request `n`.
+const QString otherRequest = u"jsonb_build_object('id', n.id, 'requester_id', n.requester_id)"_s;
 
 const QString isStillOpen = u"n.status IN ('pending', 'approved') AND n.expires_at > now()"_s;
 
-const QString rival = otherWriter.arg(isStillOpen + u" AND n.id <> r.id"_s) + u" AS rival"_s;
+/// SQL column: another open request that writes one of the keys of patch `r`. It stops after
+/// maxComparedRequests, because a list would otherwise compare every open request with every other.
+const QString rival = uR"(
+    CASE WHEN r.type = 'patch' THEN (
+        SELECT CASE WHEN is_rival THEN other ELSE '{"is_crowded": true}' END
+        FROM (SELECT %1 AS other, %2 AS is_rival, row_number() OVER () AS place
+              FROM unnest(same_ids) AS one (id) CROSS JOIN LATERAL (
+                  SELECT n.id, n.requester_id, n.type, n.target_keys, n.target_provider_config, n.deletes_secret, n.restores_secret
+                  FROM access_requests n WHERE n.secret_id = one.id AND n.type = 'patch' AND %3 AND n.id <> r.id OFFSET 0) AS n) AS compared
+        WHERE is_rival OR place > %4 LIMIT 1) END AS rival)"_s.arg(
+    otherRequest, writesSameKey, isStillOpen, QString::number(maxComparedRequests));
 
 /// SQL column: whether the requester of the new read `r` already has another read that shares a key
-/// with it, and is still open or has values to reveal.
+/// with it, and is still open or has values to reveal. Only their newest such reads are compared.
 const QString askedTwice =
-    u"r.type = 'read' AND %1 AS asked_twice"_s.arg(secretHasRequest.arg(uR"(
-          n.type = 'read' AND n.requester_id = r.requester_id AND n.id <> r.id
-          AND (r.target_keys = '[]' OR n.target_keys = '[]'
-               OR jsonb_exists_any(n.target_keys, ARRAY(SELECT jsonb_array_elements_text(r.target_keys))))
-          AND (n.status IN ('pending', 'approved') AND n.expires_at > now()
-               OR n.status = 'executed' AND n.id IN (SELECT w.request_id FROM secret_wraps w WHERE )"_s +
-                                                                        isRevealable + u"))"_s));
+    uR"(
+    r.type = 'read' AND EXISTS (
+        SELECT FROM unnest(same_ids) AS one (id) CROSS JOIN LATERAL (
+            SELECT n.target_keys FROM access_requests n
+            WHERE n.secret_id = one.id AND n.type = 'read' AND n.requester_id = r.requester_id AND n.id <> r.id
+              AND (%1 OR n.status = 'executed' AND n.id IN (SELECT w.request_id FROM secret_wraps w WHERE %2))
+            ORDER BY n.created_at DESC LIMIT %3) AS n
+        WHERE r.target_keys = '[]' OR n.target_keys = '[]'
+           OR jsonb_exists_any(n.target_keys, ARRAY(SELECT jsonb_array_elements_text(r.target_keys)))) AS asked_twice)"_s
+        .arg(isStillOpen, isRevealable, QString::number(maxComparedRequests));
 
 /// SQL column: whether the new request `r` has enough eligible voters. Null for a signed order,
 /// where `signers` is used instead.
@@ -108,10 +114,13 @@ const QString ownerGone = uR"(
 
 /// SQL column for RequestWarnings::changeSince. A restore ignores deletes, which have their own
 /// warning.
-const QString changeSince =
-    u"CASE WHEN r.deletes_secret OR r.restores_secret THEN %1 END AS change_since"_s.arg(
-        otherWriter.arg(uR"(
-    n.status = 'executed' AND n.finished_at > r.created_at AND (r.deletes_secret OR NOT n.deletes_secret))"_s));
+const QString changeSince = uR"(
+    CASE WHEN r.deletes_secret OR r.restores_secret THEN (
+        SELECT found.other FROM unnest(same_ids) AS one (id) CROSS JOIN LATERAL (
+            SELECT %1 AS other FROM access_requests n
+            WHERE n.secret_id = one.id AND n.type = 'patch' AND n.status = 'executed' AND n.finished_at > r.created_at
+              AND (r.deletes_secret OR NOT n.deletes_secret) OFFSET 0) AS found
+        LIMIT 1) END AS change_since)"_s.arg(otherRequest);
 
 /// SQL condition for RequestWarnings::isPartialUndo. It's false while the undo's own set is still
 /// being submitted.
@@ -165,7 +174,7 @@ std::optional<core::Timestamp> timeIn(const QJsonValue &micros)
 
 std::optional<OtherRequest> otherRequestIn(const QJsonObject &other)
 {
-    if (other.isEmpty())
+    if (!other.contains("id"_L1))
         return std::nullopt;
     return OtherRequest{.id = QUuid::fromString(other["id"_L1].toString()),
                         .requesterId = QUuid::fromString(other["requester_id"_L1].toString())};
@@ -229,7 +238,9 @@ QString request_warnings::columns(RequestExtras extras)
     else
         list +=
             {changeSince, newer_values::deletedSinceColumn(), ownerGone, mayRequest, urgentCall};
-    list += {newer_values::column(u"same_ids"_s), jobFacts, binaryValue};
+    list += {extras == RequestExtras::ForMany ? newer_values::boundedColumn()
+                                              : newer_values::column(u"same_ids"_s),
+             jobFacts, binaryValue};
     if (extras == RequestExtras::ForVoter)
         list += {anyInspector, history};
     return list.join(u", "_s);
@@ -242,10 +253,13 @@ RequestWarnings request_warnings::from(const Row &row, const api::AccessRequest 
     const QJsonObject traces = row.jsonObject("traces"_L1);
     const QJsonObject foreign = row.jsonObject("foreign_values"_L1);
     const QJsonObject job = row.jsonObject("job_facts"_L1);
+    const QJsonObject competing = row.jsonObject("rival"_L1);
     const QString ability = abilityFor(request);
     RequestWarnings found{.values = tracesFrom(traces),
                           .newerValues = newer_values::from(row),
-                          .rival = otherRequestIn(row.jsonObject("rival"_L1)),
+                          .hasUncomparedWrites = newer_values::hasUncomparedWrites(row),
+                          .rival = otherRequestIn(competing),
+                          .isCrowded = competing["is_crowded"_L1].toBool(),
                           .isHeldUp = request.status == api::RequestStatus::Approved &&
                                       job["held_up"_L1].toBool(),
                           .isUntaken = job["untaken"_L1].toBool(),

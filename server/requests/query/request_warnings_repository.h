@@ -25,6 +25,9 @@ struct OrderSigners
     QList<QUuid> emergency = {};
 };
 
+/// How many other open requests for its secret a request is compared with.
+inline constexpr int maxComparedRequests = 20;
+
 struct OtherRequest
 {
     QUuid id = {};
@@ -41,12 +44,17 @@ struct RequestWarnings
     std::optional<OtherRequest> changeSince = {};
     /// For other changes.
     std::vector<domain::NewerValue> newerValues = {};
+    /// With RequestExtras::ForMany: the secret has changed too often to fill in `newerValues`.
+    bool hasUncomparedWrites = false;
     /// Another member of the request's set would overwrite a newer value. Queries leave this unset.
     bool hasNewerValueInSet = false;
     /// The secret was or may have been deleted since submission, so the job will fail.
     bool isDeletedSince = false;
     /// For a patch: another pending or approved request that would write one of its keys.
     std::optional<OtherRequest> rival = {};
+    /// For a patch without a `rival`: there may still be one, because its secret has more than
+    /// maxComparedRequests other open changes.
+    bool isCrowded = false;
     /// For a queued patch: an earlier change to its secret has been due for over a minute. For a
     /// queued read: the read is waiting for an earlier change.
     bool isHeldUp = false;

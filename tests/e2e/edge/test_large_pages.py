@@ -1,4 +1,4 @@
-"""A page of a list ends early instead of growing past what released clients accept, and sbctl fetches the missing rows."""
+"""A page of a list ends early instead of growing past 4 MiB, and sbctl fetches the missing rows."""
 
 import json
 import os
@@ -9,9 +9,9 @@ import urllib.request
 from harness import BIN, PASSWORD, home, sbctl
 from watched_server import WatchedServerTest
 
-MAX_BYTES = 32 * 1024 * 1024
+MAX_BYTES = 4 * 1024 * 1024
 # Two such rows fit in a page, and three don't.
-ROW_BYTES = 12_000_000
+ROW_BYTES = 1_500_000
 # The Helm chart allows 512.
 MAX_MEMORY_MIB = 384
 
@@ -88,7 +88,7 @@ class LargePages(WatchedServerTest):
         wide = "\U00020000"
         tags = {f"{number:02}" + wide * 126: wide * 256 for number in range(50)}
         self.submit("db", target_provider_type="aws-sm", target_provider_config={"tagFilter": tags}, justification=wide * 4000,
-                    target_keys=[f"{number:03}" + wide * 250 for number in range(100)])
+                    target_keys=[f"{number:03}" + wide * 40 for number in range(100)])
         self.copy_request(999)
         text, _, remaining = self.get("/api/v1/requests?limit=1000")
         self.assertEqual(len({row["id"] for row in json.loads(text)}) + int(remaining), 1000)

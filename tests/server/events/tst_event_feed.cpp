@@ -13,12 +13,13 @@ using services::EventFeed;
 
 namespace {
 
-void addRows(const test::TestDatabase &db, int count)
+void addRows(const test::TestDatabase &db, int count, int padding = 0)
 {
     test::runSql(test::PostgresFixture::ownerUrl(db.url),
                  "INSERT INTO audit_events (actor, action, resource, status, correlation_id, "
                  "metadata) SELECT 'system', 'test.row', 'test:' || n, 'success', "
-                 "gen_random_uuid(), jsonb_build_object('n', n) FROM generate_series(1, " +
+                 "gen_random_uuid(), jsonb_build_object('n', n, 'text', repeat('a', " +
+                     QByteArray::number(padding) + ")) FROM generate_series(1, " +
                      QByteArray::number(count) + ") n");
 }
 
@@ -57,7 +58,8 @@ private Q_SLOTS:
         const test::TestDatabase db;
         const services::AuditLog auditLog;
         const services::UnitOfWork unitOfWork(db.database, auditLog);
-        EventFeed feed(unitOfWork);
+        memory::Budget budget;
+        EventFeed feed(unitOfWork, budget);
         const EventPosition start = feed.newest();
         addRows(db, rows);
         test::runSql(test::PostgresFixture::ownerUrl(db.url), "ANALYZE audit_events");
@@ -74,6 +76,29 @@ private Q_SLOTS:
         addRows(db, 300);
         feed.noteChange();
         QCOMPARE(countBehind(feed, now), 300);
+        db.database.closeThreadConnection();
+    }
+
+    void cacheOfLargeEventsIsLimitedAndLosesNone()
+    {
+        constexpr int rows = 100;
+        const test::TestDatabase db;
+        const services::AuditLog auditLog;
+        const services::UnitOfWork unitOfWork(db.database, auditLog);
+        memory::Budget budget;
+        EventFeed feed(unitOfWork, budget);
+        for (int round = 0; round < 6; ++round) {
+            const EventPosition start = feed.newest();
+            addRows(db, rows, 40'000);
+            feed.noteChange();
+            QCOMPARE(countBehind(feed, start), rows);
+            QVERIFY(budget.used() > 4 * memory::mebibyte && budget.used() <= 16 * memory::mebibyte);
+        }
+        // This is too much for one refresh, so the listener is served from the database.
+        const EventPosition start = feed.newest();
+        addRows(db, 4 * rows, 40'000);
+        feed.noteChange();
+        QCOMPARE(countBehind(feed, start), 4 * rows);
         db.database.closeThreadConnection();
     }
 };

@@ -171,6 +171,13 @@ struct HttpFixture
                 idle.wait.timeout = Milliseconds(1000 * request.pathText(u"seconds").toInt());
                 return idle;
             });
+        add(Method::Get, "/large/{mebibytes}", WorkerPool::Normal,
+            [](const http::Request &request) {
+                return Response::json(
+                    '{' +
+                    QByteArray(request.pathText(u"mebibytes").toInt() * memory::mebibyte, ' ') +
+                    '}');
+            });
         add(Method::Get, "/none", WorkerPool::Normal,
             [](const http::Request &) { return Response::noContent(); });
         add(Method::Get, "/worker", WorkerPool::Normal, [](const http::Request &) {

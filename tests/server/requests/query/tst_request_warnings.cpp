@@ -28,6 +28,8 @@ private Q_SLOTS:
     void warnsAboutCompetingChangesToSameKey();
     void unrelatedRequestsDoNotTriggerConflictWarning_data();
     void unrelatedRequestsDoNotTriggerConflictWarning();
+    void warnsIfTooManyChangesAreOpenToCompare();
+    void newerValueIsFoundAmongManyWrites();
     void warnsIfTooFewOthersCanApprove();
     void warnsAboutDuplicateRead();
     void warnsIfDiscoveryDidNotFindSecret();
@@ -177,6 +179,53 @@ void TestRequestWarnings::unrelatedRequestsDoNotTriggerConflictWarning()
     fixture.sql("UPDATE access_requests SET " + change + " WHERE id = " + quoted(other) +
                 test::linkSecrets);
     QCOMPARE(warnings(fixture, request), QStringList{u"no_live_agent"_s});
+}
+
+void TestRequestWarnings::warnsIfTooManyChangesAreOpenToCompare()
+{
+    JobFixture fixture;
+    const auto submit = [&](int key) {
+        return fixture.submitted(fixture.dora, JobFixture::aPatch({{QString::number(key), "v"}}));
+    };
+    const QUuid first = submit(0);
+    for (int key = 1; key <= 20; ++key)
+        (void)submit(key);
+    QVERIFY(!warnings(fixture, first).contains(u"other_request_waits"_s));
+    (void)submit(21);
+    const auto crowded = fixture.query.get(fixture.as(fixture.admin), first);
+    const qsizetype at = crowded->warnings.indexOf(u"other_request_waits"_s);
+    QVERIFY(crowded->warningTexts.value(at).startsWith("More than 20 other open requests"_L1));
+    QVERIFY(!crowded->otherRequestId);
+}
+
+/// Only a list gives up on comparing them. The request's page and its approval stay exact.
+void TestRequestWarnings::newerValueIsFoundAmongManyWrites()
+{
+    JobFixture fixture;
+    (void)fixture.mint();
+    const QUuid older = fixture.submitted(fixture.dora, JobFixture::aPatch());
+    const auto write = [&](const QString &key) {
+        const QUuid id = fixture.submitted(fixture.dora, JobFixture::aPatch({{key, "v"}}));
+        QVERIFY(fixture.decision.approve(fixture.as(fixture.abe), id, {}));
+        fixture.complete(id);
+    };
+    const auto isTagged = [&](const QString &tag) {
+        const auto page =
+            fixture.query.list(fixture.as(fixture.admin), {.status = u"pending"_s}, {}, true);
+        return std::ranges::contains(page->items.at(0).summary->tags, tag, &api::RequestTag::text);
+    };
+    write(u"OTHER"_s);
+    QVERIFY(!isTagged(u"changed since"_s) && !isTagged(u"outdated"_s));
+    fixture.sql(R"(
+        INSERT INTO access_requests
+        SELECT (jsonb_populate_record(r, jsonb_build_object('id', gen_random_uuid(), 'job_id', NULL))).*
+        FROM access_requests r, generate_series(1, 100) WHERE r.status = 'executed')");
+    QVERIFY(isTagged(u"changed since"_s));
+    QVERIFY(!warnings(fixture, older).contains(u"newer_change"_s));
+    write(u"K"_s);
+    QVERIFY(warnings(fixture, older).contains(u"newer_change"_s));
+    QVERIFY(fixture.decision.approve(fixture.as(fixture.abe), older, {}));
+    QCOMPARE(fixture.statusOf(older), u"failed"_s);
 }
 
 void TestRequestWarnings::warnsIfTooFewOthersCanApprove()

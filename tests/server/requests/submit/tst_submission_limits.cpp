@@ -40,6 +40,17 @@ QByteArray textOf(const QJsonObject &object)
     return QJsonDocument(object).toJson(QJsonDocument::Compact);
 }
 
+/// Returns keys whose names total 16 KiB plus `extraBytes`, in far fewer characters.
+QJsonObject longKeys(int extraBytes)
+{
+    QJsonObject values;
+    for (int number = 10; number < 74; ++number)
+        values.insert(u"ä"_s.repeated(127) + QString::number(number) +
+                          QString(number == 10 ? extraBytes : 0, u'k'),
+                      u"v"_s);
+    return values;
+}
+
 } // namespace
 
 class TestSubmissionLimits : public QObject
@@ -112,6 +123,7 @@ void TestSubmissionLimits::invalidInputReturns422AndIsNotStored_data()
     value("nameless key", with(u"key_values"_s, QJsonObject{{u""_s, u"v"_s}}));
     value("blank key", with(u"key_values"_s, QJsonObject{{u"  "_s, u"v"_s}}));
     value("long key", with(u"key_values"_s, QJsonObject{{QString(254, u'k'), u"v"_s}}));
+    value("16 KiB and one byte of key names", with(u"key_values"_s, longKeys(1)));
     value("1 MiB and one byte",
           with(u"key_values"_s, QJsonObject{{u"K"_s, QString(1024 * 1024 + 1, u'v')}}));
     QTest::newRow("no such project")
@@ -142,6 +154,7 @@ void TestSubmissionLimits::validEdgeCasesAreAccepted_data()
     QTest::newRow("100 keys") << with(u"key_values"_s, keys(100));
     QTest::newRow("253 characters of key")
         << with(u"key_values"_s, QJsonObject{{QString(253, u'k'), u"v"_s}});
+    QTest::newRow("16 KiB of key names") << with(u"key_values"_s, longKeys(0));
     QTest::newRow("1 MiB") << with(u"key_values"_s,
                                    QJsonObject{{u"K"_s, QString(1024 * 1024, u'v')}});
     QTest::newRow("4,000 characters of reason")
