@@ -17,4 +17,7 @@ set_target_properties(sb_test_heap_meter PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${C
 set(growth test_input_growth IMPORTS benchmarks tests/company)
 sb_add_python_test(${growth} ARGS --quick LABELS long TIMEOUT 1800)
 sb_add_python_test(${growth} NAME test_input_growth_complete LABELS all-only long TIMEOUT 7200)
+set(crowds test_crowds IMPORTS benchmarks tests/company)
+sb_add_python_test(${crowds} ARGS --quick LABELS long TIMEOUT 1800)
+sb_add_python_test(${crowds} NAME test_crowds_complete LABELS all-only long TIMEOUT 14400)
 sb_apply_labels()

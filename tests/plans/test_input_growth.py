@@ -24,7 +24,7 @@ MAX_TIME_RATIO = 8
 MAX_MEMORY_RATIO, SMALL_REQUEST = 64, 64 * 1024
 # The size of the rows that a call writes, measured in the same way.
 MAX_WRITTEN_RATIO = 64
-# Released clients accept responses of 32 MiB, and a page has 100 rows by default.
+# Clients join the parts of a page in memory. It has 100 rows by default, and should stay below 32 MiB.
 MAX_ROW = 32 * MIB // 100
 # Shorter CPU times are too noisy to compare. After a longer one, the input isn't enlarged any further.
 NOTABLE_SECONDS, ENOUGH_SECONDS = 0.05, 0.5
