@@ -90,7 +90,11 @@ services::JobOutcome outcomeFrom(const Request &request)
                                  .secretBefore = stateAt(reader, u"secret_before"),
                                  .secret = stateAt(reader, u"secret"),
                                  .unchangedKeys = reader.textList(u"unchanged_keys")};
-    if (outcome.unchangedKeys && outcome.unchangedKeys->size() > maxReportedKeys)
+    // The known-values report loads this list for every change to a secret.
+    constexpr qsizetype maxUnchangedBytes = 64 * 1024;
+    if (outcome.unchangedKeys &&
+        (outcome.unchangedKeys->size() > maxReportedKeys ||
+         outcome.unchangedKeys->join(QString()).toUtf8().size() > maxUnchangedBytes))
         outcome.unchangedKeys.reset();
     constexpr std::size_t maxReceiptBytes = 100;
     if (const auto receipt = reader.base64(u"receipt")) {

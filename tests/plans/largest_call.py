@@ -12,8 +12,8 @@ PLACEHOLDER = "…"
 # A knob is one size in a body. `kind` is one of these.
 COUNT, NAME, TEXT = "count", "name length", "text length"
 Knob = namedtuple("Knob", "place kind")
-# A call that takes longer isn't enlarged any further.
-ENOUGH_SECONDS = 1
+# A knob isn't turned up any further once the call takes this long. Counts stop earlier, to leave time for long elements.
+ENOUGH_SECONDS = {COUNT: 0.25, NAME: 2, TEXT: 2}
 BISECTIONS = 4
 
 
@@ -103,7 +103,8 @@ class LargestCall:
         stored = first[0]
         for index, knob in enumerate(self.knobs):
             for unit in ([1] if knob.kind == COUNT else FILLERS) if self.is_adjustable(index) else []:
-                size, total = largest_size(lambda size: attempt(self.request(settings=self.settings | {index: unit * size})), stored)
+                size, total = largest_size(lambda size: attempt(self.request(settings=self.settings | {index: unit * size})), stored,
+                                           ENOUGH_SECONDS[knob.kind])
                 if size:
                     self.settings[index], self.gains[index], stored = unit * size, total - stored, total
                     break
@@ -117,7 +118,7 @@ class LargestCall:
         return bool(texts)
 
 
-def largest_size(attempt, stored_before):
+def largest_size(attempt, stored_before, enough_seconds):
     """Returns the largest accepted size to within a few percent, and what it stores. The size is 0 if it makes no difference."""
     low, high, stored = 0, 4, stored_before
     while result := attempt(high):
@@ -125,7 +126,7 @@ def largest_size(attempt, stored_before):
         if high >= 64 and result[0] - stored_before < high // 2:
             return 0, stored_before
         low, high, stored = high, high * 4, result[0]
-        if result[1] > ENOUGH_SECONDS:
+        if result[1] > enough_seconds:
             return low, stored
     for _ in range(BISECTIONS if low else 0):
         middle = (low + high) // 2

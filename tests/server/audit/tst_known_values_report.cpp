@@ -330,6 +330,17 @@ private Q_SLOTS:
                  u"colleague@example.org knows no values that are in use."_s);
     }
 
+    void oversizedListOfUnchangedKeysIsIgnored()
+    {
+        Firm firm;
+        for (const int size : {64 * 1024 + 1, 64 * 1024}) {
+            QCOMPARE(firm.count("unchanged_keys"), 0);
+            (void)firm.execute(firm.submitChange(developer, typedA),
+                               {{u"unchanged_keys"_s, QJsonArray{QString(size, u'k')}}});
+        }
+        QCOMPARE(firm.count("unchanged_keys"), 1);
+    }
+
     /// Messages, webhooks and the event stream are made from the other tables.
     void unchangedKeysReportedByAgentDoNotLeakOutsideReport()
     {
