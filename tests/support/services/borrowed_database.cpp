@@ -27,11 +27,11 @@ const QByteArray fingerprintQuery = R"(
           UNION ALL SELECT s.xmin FROM pg_db_role_setting s JOIN pg_database d ON d.oid = setdatabase
                     WHERE datname = current_database()) catalogs)";
 
-/// The tables that have or had rows. The rewind marker is unlogged, and a copy of its row would be
-/// invalid.
+/// The tables that have or had rows. The rewind marker is left alone, because a copy of its row
+/// would be invalid.
 const QByteArray usedTables =
     "pg_class WHERE relnamespace = 'public'::regnamespace AND "
-    "relpersistence = 'p' AND CASE WHEN relkind = 'r' THEN pg_relation_size(oid) > 0 END";
+    "relname <> 'rewind_marker' AND CASE WHEN relkind = 'r' THEN pg_relation_size(oid) > 0 END";
 
 /// Returns the databases that wait for their next borrower.
 std::vector<BorrowedDatabase::Original> &returnedDatabases()

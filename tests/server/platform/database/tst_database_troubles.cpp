@@ -121,7 +121,7 @@ void TestDatabaseTroubles::hangingReadinessCheckDoesNotBlockOtherCalls()
     storage::Database owner({.url = test::PostgresFixture::ownerUrl(fixture.db.url)});
     {
         const storage::Transaction lock(owner.connection());
-        owner.connection().run(u"LOCK TABLE audit_events IN ACCESS EXCLUSIVE MODE"_s);
+        owner.connection().run(u"LOCK TABLE audit_events IN EXCLUSIVE MODE"_s);
         std::vector<std::unique_ptr<QTcpSocket>> probes;
         for (int i = 0; i < 40; ++i) {
             auto &socket = probes.emplace_back(std::make_unique<QTcpSocket>());
