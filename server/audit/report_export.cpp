@@ -5,6 +5,7 @@
 #include "server/identity/roles/holding_repository.h"
 #include "server/platform/common/not_found.h"
 #include "server/platform/common/permission_rules.h"
+#include "server/platform/memory/batch_size.h"
 #include "server/policies/coverage/coverage_repository.h"
 #include "server/policies/coverage/place_search.h"
 #include "server/projects/secret_name_repository.h"
@@ -12,6 +13,7 @@
 #include "shared/api/typed_input.h"
 #include "shared/core/timestamp_text.h"
 #include "shared/core/uuid_text.h"
+#include "shared/core/wording.h"
 #include "shared/model/permission.h"
 
 #include <algorithm>
@@ -136,10 +138,32 @@ std::vector<api::KnownValue> namedRowsOf(const domain::SecretPast &secret,
     return rows;
 }
 
+/// Adds their requests to as many of the first `secrets` as fit in memory, but at least one.
+Result<std::vector<domain::SecretPast>> loadHistories(Transaction &tx,
+                                                      const storage::ExposedUsers &exposedUsers,
+                                                      std::span<const domain::SecretPast> secrets,
+                                                      const api::SecretNames &names)
+{
+    constexpr qint64 maxHistoryBytes = 24 * memory::mebibyte;
+    for (std::size_t count = secrets.size();; count /= 2) {
+        try {
+            const memory::BatchLimit limit(memory::BatchLimit::anyRows, maxHistoryBytes);
+            return storage::known_values::withRequests(tx, exposedUsers, secrets.first(count));
+        } catch (const memory::BatchLimit::Exceeded &) {
+            if (count == 1)
+                return failure(
+                    core::ErrorCode::Unavailable,
+                    u"The history of %1 is too large for this report. An administrator can shorten it with “sb-server archive”."_s
+                        .arg(core::quoted(names.nameOf(secrets.front().location))));
+        }
+    }
+}
+
 /// Builds one page of the known-values report. The first page processes all secrets, because its
 /// summary needs the totals.
-KnownValuesPage knownValuesPageOf(Transaction &tx, const storage::ExposedUsers &exposedUsers,
-                                  const domain::KeyPageRequest &page)
+Result<KnownValuesPage> knownValuesPageOf(Transaction &tx,
+                                          const storage::ExposedUsers &exposedUsers,
+                                          const domain::KeyPageRequest &page)
 {
     constexpr std::size_t secretsAtOnce = 100;
     const auto secrets = storage::known_values::listSecrets(tx, exposedUsers, page.after);
@@ -149,12 +173,14 @@ KnownValuesPage knownValuesPageOf(Transaction &tx, const storage::ExposedUsers &
     if (!page.after)
         found.report.summary = api::KnownValueSummary{};
     const auto isFull = [&] { return std::ssize(items) > page.limit; };
-    for (std::size_t at = 0; at < secrets.size() && !(page.after && isFull());
-         at += secretsAtOnce) {
-        const auto some =
-            std::span(secrets).subspan(at, std::min(secretsAtOnce, secrets.size() - at));
-        for (const domain::SecretPast &secret :
-             storage::known_values::withRequests(tx, exposedUsers, some)) {
+    for (std::size_t at = 0; at < secrets.size() && !(page.after && isFull());) {
+        const auto some = loadHistories(
+            tx, exposedUsers,
+            std::span(secrets).subspan(at, std::min(secretsAtOnce, secrets.size() - at)), names);
+        if (!some)
+            return failure(some);
+        at += some->size();
+        for (const domain::SecretPast &secret : *some) {
             auto rows = namedRowsOf(secret, exposedUsers, names, page.after);
             if (found.report.summary)
                 domain::addToSummary(*found.report.summary, rows);
@@ -271,8 +297,10 @@ Result<KnownValuesPage> ReportExport::knownValues(const domain::CallContext &cal
     if (const auto audited = audit(call, event, !page.after && page.isFirstBatch); !audited)
         return failure(audited);
     return m_unitOfWork.read([&](Transaction &tx) -> Result<KnownValuesPage> {
-        KnownValuesPage found = knownValuesPageOf(tx, exposedUsers, page);
-        api::KnownValueReport &report = found.report;
+        auto found = knownValuesPageOf(tx, exposedUsers, page);
+        if (!found)
+            return found;
+        api::KnownValueReport &report = found->report;
         report.archiveNote = gapNoteOf(
             tx, {.since = exposedUsers.since},
             u"This report does not include values that users know from those requests."_s);

@@ -10,7 +10,8 @@ thread_local BatchLimit *currentBatch = nullptr;
 
 } // namespace
 
-BatchLimit::BatchLimit(int rows) : m_rows(rows), m_outer(std::exchange(currentBatch, this))
+BatchLimit::BatchLimit(int rows, qint64 bytes)
+    : m_rows(rows), m_bytes(bytes), m_outer(std::exchange(currentBatch, this))
 {}
 
 BatchLimit::~BatchLimit()
@@ -25,7 +26,7 @@ void BatchLimit::check(int rows, qint64 bytes)
     if (!currentBatch || rows > currentBatch->m_rows + 1)
         return;
     currentBatch->m_largestResult = std::max(currentBatch->m_largestResult, bytes);
-    if (bytes > maxBytes && currentBatch->m_rows > minRows)
+    if (bytes > currentBatch->m_bytes && currentBatch->m_rows > minRows)
         throw Exceeded(rows);
 }
 

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <atomic>
 #include <exception>
+#include <limits>
 
 namespace sb::memory {
 
@@ -14,7 +15,7 @@ namespace sb::memory {
 class BatchLimit
 {
 public:
-    /// Thrown by the query. Only BatchSize catches it.
+    /// Thrown by the query. The code that set the limit must catch it.
     struct Exceeded : std::exception
     {
         explicit Exceeded(int rowsRead) : rows(rowsRead) {}
@@ -28,7 +29,10 @@ public:
     /// on the batch would be repeated for every single row.
     static constexpr int minRows = 8;
 
-    explicit BatchLimit(int rows);
+    /// For a query whose number of rows isn't known in advance.
+    static constexpr int anyRows = std::numeric_limits<int>::max() - 1;
+
+    explicit BatchLimit(int rows, qint64 bytes = maxBytes);
     BatchLimit(const BatchLimit &) = delete;
     BatchLimit &operator=(const BatchLimit &) = delete;
     ~BatchLimit();
@@ -40,6 +44,7 @@ public:
 
 private:
     int m_rows;
+    qint64 m_bytes;
     qint64 m_largestResult = 0;
     BatchLimit *m_outer;
 };

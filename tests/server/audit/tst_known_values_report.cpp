@@ -330,6 +330,30 @@ private Q_SLOTS:
                  u"colleague@example.org knows no values that are in use."_s);
     }
 
+    void largeHistoriesAreLoadedSeparatelyUpToALimit()
+    {
+        Firm firm;
+        for (const QString &path : {u"app/first"_s, u"app/second"_s}) {
+            firm.path = path;
+            (void)firm.execute(firm.submitChange(developer, typedA), compared);
+            (void)firm.execute(firm.submitChange(colleague, {{keyB, u"typed"_s}}), compared);
+        }
+        const auto inflate = [&](const QByteArray &mebibytes) {
+            firm.sql(
+                "DELETE FROM unchanged_keys; INSERT INTO unchanged_keys (request_id, key_names) "
+                "SELECT id, jsonb_build_array(repeat('k', " +
+                mebibytes +
+                " * 1024 * 1024)) "
+                "FROM access_requests WHERE target_keys = '[\"B\"]'");
+            return firm.get(ofDeveloper, u"admin"_s);
+        };
+        QCOMPARE(inflate("13").object().value("items"_L1).toArray().size(), 2);
+        const Reply refused = inflate("25");
+        QCOMPARE(refused.status, 503);
+        QVERIFY2(refused.body.contains("app/first") && refused.body.contains("sb-server archive"),
+                 refused.body.constData());
+    }
+
     void oversizedListOfUnchangedKeysIsIgnored()
     {
         Firm firm;
