@@ -112,9 +112,6 @@ void addSummaries(Transaction &tx, const domain::Caller &caller, const ValueChec
         const auto more = opened.find(request.id);
         if (more != opened.end()) {
             RequestQuery::addWarnings(*more, domain::keyVisibilityOf(caller, more->request));
-            // This only adds a tag. The request's own page says which values are newer.
-            if (more->warnings.hasUncomparedWrites)
-                domain::addWarning(more->request, u"changed_since"_s);
             more->request.colleagueComment = request.colleagueComment;
             more->request.waitsForSet = request.waitsForSet;
             more->request.valueChecks = request.valueChecks;
@@ -493,6 +490,8 @@ void RequestQuery::addWarnings(storage::OpenedRequest &opened, domain::KeyVisibi
     warn(found.hasNewerValueInSet, u"newer_value_in_set"_s);
     warn(found.isPartialUndo, u"partial_undo"_s);
     warn(found.rival.has_value(), u"other_request_waits"_s);
+    if (found.hasUncomparedWrites && !request.warnings.contains("changed_since"_L1))
+        domain::warnOfManyWrites(request);
     if (found.isCrowded)
         domain::warnOfManyOpenChanges(request, storage::maxComparedRequests);
     warn(request.quorum && !request.quorum->warning.isEmpty(), u"quorum_unreachable"_s);

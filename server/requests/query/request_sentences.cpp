@@ -447,6 +447,13 @@ void addWarning(api::AccessRequest &request, const QString &code)
         warningTextFor(request, code, request.quorum ? request.quorum->warning : QString()));
 }
 
+void warnOfManyWrites(api::AccessRequest &request)
+{
+    addWarningText(
+        request, u"changed_since"_s,
+        u"The secret has been changed several times since this request was submitted. Open the request to see whether it would overwrite a newer value."_s);
+}
+
 void warnOfManyOpenChanges(api::AccessRequest &request, int moreThan)
 {
     addWarningText(
