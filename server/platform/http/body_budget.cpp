@@ -25,11 +25,16 @@ BodyBudget::BodyBudget(const Limits &limits)
                limits.largeReportBodyBytes}
 {}
 
+bool BodyBudget::isForJob(const Route &route) const
+{
+    return route.workerPool == WorkerPool::Reserved && route.bodyLimit <= m_limits[agents];
+}
+
 std::size_t BodyBudget::shareOf(const Route &route, qint64 bytes) const
 {
     if (route.workerPool != WorkerPool::Reserved)
         return users;
-    if (route.bodyLimit <= m_limits[agents])
+    if (isForJob(route))
         return agents;
     // A report this large would fill the report share by itself, so it goes to a separate share,
     // and smaller reports don't have to wait for it.

@@ -36,6 +36,9 @@ public:
 
     [[nodiscard]] qint64 taken() const;
 
+    /// Returns whether agents call the route for a running job, and not to post a large report.
+    [[nodiscard]] bool isForJob(const Route &route) const;
+
 private:
     struct Claim
     {

@@ -446,9 +446,11 @@ void ClientConnection::dispatch(WorkerPool workerPool, Dispatcher::Work work, Di
     const auto &senderOf = m_server.m_options.senderOf;
     if (senderOf && !m_call.sender)
         m_call.sender = senderOf(*m_call.request);
-    // Probes share their workers with streams, so those must never wait.
-    const auto whenFull =
-        workerPool == WorkerPool::Stream ? memory::WhenFull::Continue : memory::WhenFull::Wait;
+    // Probes share their workers with streams, so those must never wait. Neither must an agent's
+    // calls for a job, or the job could lose its claim after the write.
+    const bool isForJob = m_server.m_bodies.isForJob(*m_call.request->route);
+    const auto whenFull = workerPool == WorkerPool::Stream || isForJob ? memory::WhenFull::Continue
+                                                                       : memory::WhenFull::Wait;
     auto chargedWork = [&budget = *m_server.m_options.memory, whenFull, work = std::move(work)] {
         const memory::CallMemory charged(budget, whenFull);
         return work();
@@ -482,14 +484,14 @@ void ClientConnection::updateMemory()
     m_server.updateMemory(held - std::exchange(m_heldBytes, held));
 }
 
-bool ClientConnection::isWorthDropping() const
+qint64 ClientConnection::droppableBytes() const
 {
     // A large body has reserved its room, so it may finish.
     const bool waitsForClient =
         m_state == State::Head || m_state == State::Lingering || unsent() > 0 ||
         (m_state == State::Body &&
          m_call.bodyReceived <= m_server.m_options.limits.uncheckedBodyBytes);
-    return waitsForClient && m_heldBytes >= minBytesToDrop;
+    return waitsForClient && m_heldBytes >= minBytesToDrop ? m_heldBytes : 0;
 }
 
 void ClientConnection::checkDeadlines(Clock::time_point now)

@@ -49,11 +49,15 @@ public:
     /// Closes the connection at once, even with a request in progress.
     void giveUp();
 
-    /// Returns whether the connection holds a notable amount of memory while it waits for its
-    /// client.
-    [[nodiscard]] bool isWorthDropping() const;
+    /// Returns the memory that the connection holds while it waits for its client, or 0 if that's
+    /// too little to matter.
+    [[nodiscard]] qint64 droppableBytes() const;
 
-    [[nodiscard]] Clock::time_point waitingSince() const { return m_since; }
+    /// Lower ranks are dropped first. A secret value comes last, because it may not be sent again.
+    [[nodiscard]] std::pair<bool, Clock::time_point> dropRank() const
+    {
+        return {!m_call.secret.isEmpty(), m_since};
+    }
 
 private:
     enum class State {

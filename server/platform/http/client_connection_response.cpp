@@ -170,6 +170,9 @@ void ClientConnection::noteTlsBuffers(const Response &response)
     const qint64 sent =
         response.secretBody ? response.body.size() : std::min(response.body.size(), sliceBytes);
     m_tlsBufferBytes = std::max(m_tlsBufferBytes, received + sent);
+    // The connection's next call could be a long poll, which can't be dropped to free them.
+    if (m_tlsBufferBytes > memory::mebibyte)
+        m_keepAlive = false;
 }
 
 void ClientConnection::writeResponse(const Response &response, Headers headers, bool isCached)

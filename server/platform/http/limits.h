@@ -31,8 +31,8 @@ struct Limits
     qint64 largeReportBodyBytes = 32LL * 1024 * 1024;
     /// A large body is rejected if no room frees up for it within this time.
     Milliseconds bodyRoom{8'000};
-    /// While the memory budget is exceeded, slow clients are disconnected until all connections
-    /// together hold no more than this.
+    /// While the memory budget is exceeded, slow clients are disconnected until the rest of them
+    /// hold no more than this.
     qint64 guaranteedConnectionBytes = 32LL * 1024 * 1024;
     Milliseconds head{10'000};
     /// After this grace period, a body must have arrived at an average rate of at least

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
+#include <ranges>
 #include <sys/socket.h>
 #include <unistd.h>
 #include <utility>
@@ -160,11 +161,18 @@ void Server::dropSlowClients()
     if (!holdsTooMuch())
         return;
     std::vector<ClientConnection *> slow(m_connections.begin(), m_connections.end());
-    std::erase_if(slow, [](const ClientConnection *each) { return !each->isWorthDropping(); });
-    std::ranges::sort(slow, {}, &ClientConnection::waitingSince);
-    for (auto next = slow.begin(); next != slow.end() && holdsTooMuch(); ++next) {
+    std::erase_if(slow, [](const ClientConnection *each) { return each->droppableBytes() == 0; });
+    std::ranges::sort(slow, {}, &ClientConnection::dropRank);
+    // Only count what can be dropped. Otherwise, calls that wait for a worker could use up the
+    // guarantee, and every client would be dropped as soon as it had a response to read.
+    qint64 held = std::ranges::fold_left(
+        slow | std::views::transform(&ClientConnection::droppableBytes), qint64{0}, std::plus());
+    for (ClientConnection *connection : slow) {
+        if (held <= m_options.limits.guaranteedConnectionBytes || !m_options.memory->isExceeded())
+            return;
+        held -= connection->droppableBytes();
         ++m_dropped;
-        (*next)->giveUp();
+        connection->giveUp();
     }
 }
 

@@ -43,7 +43,11 @@ bool Claim::growInTurn(qint64 bytes)
     if (bytes > limits.smallCallBytes) {
         if (!std::ranges::contains(m_budget.m_line, this))
             m_budget.m_line.push_back(this);
-        if (!m_budget.m_released.wait_for(lock, limits.maxWait, [&] { return mayGrowTo(bytes); }))
+        const auto began = std::chrono::steady_clock::now();
+        const bool hasRoom = m_budget.m_released.wait_for(lock, limits.maxWait - m_waited,
+                                                          [&] { return mayGrowTo(bytes); });
+        m_waited += std::chrono::steady_clock::now() - began;
+        if (!hasRoom)
             return false;
     }
     m_budget.m_used += bytes - std::exchange(m_bytes, bytes);

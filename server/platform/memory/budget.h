@@ -21,7 +21,7 @@ struct Limits
     /// What the second call in line may use even if the budget is full, so that one huge call
     /// can't hold up all the others.
     qint64 secondCallBytes = 32 * mebibyte;
-    /// A call that has waited this long for room gets a 503.
+    /// A call that has waited this long for room, in total, gets a 503.
     std::chrono::milliseconds maxWait{8'000};
 };
 
@@ -70,6 +70,7 @@ private:
 
     Budget &m_budget;
     qint64 m_bytes = 0;
+    std::chrono::steady_clock::duration m_waited = {};
 };
 
 } // namespace sb::memory

@@ -115,6 +115,8 @@ struct HttpFixture
     std::atomic<int> hanging = 0;
     std::atomic<bool> released = false;
     std::atomic<int> asked = 0;
+    const std::shared_ptr<memory::Budget> budget =
+        std::make_shared<memory::Budget>(memory::Limits{.maxWait = Milliseconds(0)});
     http::RouteTable routes;
     std::unique_ptr<http::Server> server;
 
@@ -173,10 +175,12 @@ struct HttpFixture
             });
         add(Method::Get, "/large/{mebibytes}", WorkerPool::Normal,
             [](const http::Request &request) {
-                return Response::json(
+                Response response = Response::json(
                     '{' +
                     QByteArray(request.pathText(u"mebibytes").toInt() * memory::mebibyte, ' ') +
                     '}');
+                response.secretBody = request.header("x-secret").has_value();
+                return response;
             });
         add(Method::Get, "/none", WorkerPool::Normal,
             [](const http::Request &) { return Response::noContent(); });
@@ -204,6 +208,7 @@ struct HttpFixture
         http::ServerOptions options;
         options.accessLog = [this](const http::AccessRecord &record) { log.push_back(record); };
         options.limits = withoutUsualTimeouts(limits);
+        options.memory = budget;
         options.tls = tls;
         options.isBehindProxy = isBehindProxy;
         options.workers = workers;
