@@ -34,7 +34,8 @@ class RewindTest(DatabaseTest):
 
     def submit(self, secret, value, store_type="file", **more):
         return self.ask(201, "developer", "POST /requests", {
-            "target_provider_type": store_type, "target_secret_ref": secret, "key_values": {"PASSWORD": value}, "justification": "a test", **more})["id"]
+            "target_provider_type": store_type, "target_secret_ref": secret, "key_values": {"PASSWORD": value}, "justification": "a test",
+            **more})["id"]
 
     def approved(self, *change, **more):
         request = self.submit(*change, **more)
