@@ -126,6 +126,18 @@ bool isLockConflict(const StorageError &error)
     return error.isRetryable() || error.sqlState() == "55P03"_L1;
 }
 
+/// Returns why a new installation can't use the database, or an empty string.
+QString newDatabaseFault(Transaction &tx)
+{
+    if (const QString fault = foreignTablesFault(tx); !fault.isEmpty())
+        return fault;
+    const QString encoding = encodingOf(tx);
+    return encoding == u"UTF8"_s
+               ? QString()
+               : u"The database uses the %1 encoding. Create it with: ENCODING 'UTF8' TEMPLATE template0"_s
+                     .arg(encoding);
+}
+
 } // namespace
 
 Migrator::Migrator(const Database &database, std::vector<Migration> migrations)
@@ -178,12 +190,9 @@ SchemaState Migrator::stateIn(Transaction &tx) const
             ++state.applied;
         }
     }
-    if (const QString fault = state.applied == 0 ? foreignTablesFault(tx) : QString();
+    if (const QString fault = state.applied == 0 ? newDatabaseFault(tx) : QString();
         !fault.isEmpty())
         return foreign(fault);
-    if (const QString encoding = encodingOf(tx); state.applied == 0 && encoding != u"UTF8"_s)
-        return foreign(u"The database uses the %1 encoding. Create it with: ENCODING 'UTF8' "
-                       u"TEMPLATE template0"_s.arg(encoding));
     if (state.applied == known && isMoved(tx)) {
         state.fault = u"The database was moved from another PostgreSQL instance, so exports would "
                       u"miss audit events. Run: sb-server migrate"_s;

@@ -216,6 +216,14 @@ void markOutdatedRule(Transaction &tx, AccessRequest &request)
     request.summary = domain::summaryOf(request, core::SystemClock().now());
 }
 
+void warnOfBusySecret(api::AccessRequest &request, const storage::RequestWarnings &found)
+{
+    if (found.hasUncomparedWrites && !request.warnings.contains("changed_since"_L1))
+        domain::warnOfManyWrites(request);
+    if (found.isCrowded)
+        domain::warnOfManyOpenChanges(request, storage::maxComparedRequests);
+}
+
 } // namespace
 
 Result<AccessRequest> RequestQuery::get(const domain::CallContext &call, const QUuid &id,
@@ -490,10 +498,7 @@ void RequestQuery::addWarnings(storage::OpenedRequest &opened, domain::KeyVisibi
     warn(found.hasNewerValueInSet, u"newer_value_in_set"_s);
     warn(found.isPartialUndo, u"partial_undo"_s);
     warn(found.rival.has_value(), u"other_request_waits"_s);
-    if (found.hasUncomparedWrites && !request.warnings.contains("changed_since"_L1))
-        domain::warnOfManyWrites(request);
-    if (found.isCrowded)
-        domain::warnOfManyOpenChanges(request, storage::maxComparedRequests);
+    warnOfBusySecret(request, found);
     warn(request.quorum && !request.quorum->warning.isEmpty(), u"quorum_unreachable"_s);
     warn(request.accessSeconds && request.mayDecide, u"allows_repeated_reveals"_s);
     // Add the next three as warnings, because that's the only way older clients show these facts.

@@ -51,7 +51,7 @@ Reply logIn(BrokerFixture &fixture, const QByteArray &code,
 }
 
 /// Pretends that no code was used yet, so that a test need not wait for the next one.
-void forgetUsedCodes(const BrokerFixture &fixture)
+void resetUsedCodes(const BrokerFixture &fixture)
 {
     fixture.sql("UPDATE totp_secrets SET used_steps = '{}'");
 }
@@ -71,7 +71,7 @@ Enabled enable(BrokerFixture &fixture, const QString &name = u"developer"_s)
         qFatal("second factor: %d %s", reply.status, reply.body.constData());
     for (const QJsonValue &code : reply.object().value("recovery_codes"_L1).toArray())
         enabled.recoveryCodes.append(code.toString().toLatin1());
-    forgetUsedCodes(fixture);
+    resetUsedCodes(fixture);
     return enabled;
 }
 
@@ -303,7 +303,7 @@ void TestSecondFactor::wrongCodesFromManyAddressesLockOutNewAddresses()
                      "192.0.2." + QByteArray::number(address));
     };
     QCOMPARE(from(200, enabled.app.code()).status, 200);
-    forgetUsedCodes(fixture);
+    resetUsedCodes(fixture);
     for (int address = 1; address <= 20; ++address)
         QCOMPARE(from(address, "000000").status, 401);
     const Reply locked = from(21, enabled.app.code());
@@ -328,9 +328,9 @@ void TestSecondFactor::wrongCodesFromKnownAddressLockOutOnlyThatAddress()
         return logIn(fixture, code, BrokerFixture::password, address);
     };
     QCOMPARE(from(office, enabled.app.code()).status, 200);
-    forgetUsedCodes(fixture);
+    resetUsedCodes(fixture);
     QCOMPARE(from(home, enabled.app.code()).status, 200);
-    forgetUsedCodes(fixture);
+    resetUsedCodes(fixture);
     guessCodes(fixture, office, 20);
     const Reply locked = from(office, enabled.app.code());
     QCOMPARE(locked.error(), u"locked_out"_s);
