@@ -74,6 +74,7 @@ private Q_SLOTS:
 
 private:
     void play(const Run &run);
+    void reportAsMissing(const QByteArray &target);
     void armKill(const Run &run);
     void reviveIfDead(const Run &run);
     Reply insist(const Run &run, const QString &path, const QString &role, const QByteArray &body,
@@ -187,6 +188,20 @@ Reply TestKillRuns::insist(const Run &run, const QString &path, const QString &r
     return reply;
 }
 
+/// Lets an agent find that the secret doesn't exist. After PostgreSQL crashes, a starting server
+/// closes any approved change to a secret that it knows nothing about.
+void TestKillRuns::reportAsMissing(const QByteArray &target)
+{
+    const Reply read =
+        m_fixture->call("POST", u"/api/v1/requests/read"_s, u"developer"_s, target + '}');
+    const QString id = read.object().value("id"_L1).toString();
+    QCOMPARE(
+        m_fixture->call("POST", u"/api/v1/requests/"_s + id + u"/approve"_s, u"approver"_s, "{}")
+            .status,
+        200);
+    QCOMPARE(m_fixture->waitForStatus(id, {u"executed"_s, u"failed"_s}), u"failed"_s);
+}
+
 void TestKillRuns::play(const Run &run)
 {
     if (!run.isPatch) {
@@ -197,6 +212,8 @@ void TestKillRuns::play(const Run &run)
     const QByteArray target =
         R"({"target_provider_type":"file","justification":"kill run","target_secret_ref":")" +
         run.ref().toLatin1() + "\"";
+    if (run.isPatch)
+        reportAsMissing(target);
     armKill(run);
     const Reply made =
         run.isPatch ? insist(run, u"/api/v1/requests"_s, u"developer"_s,

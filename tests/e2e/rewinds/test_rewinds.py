@@ -165,14 +165,14 @@ class RunningServer(RewindTest):
 
     def test_archived_event_is_not_a_lost_one(self):
         kill(self.agent)
-        self.move_times("interval '-3 years'")
         self.wait_for_sweep()
         # Keep the server from reading the archive's own event before it reconnects.
         self.sql("ALTER ROLE upgraded_app NOLOGIN; SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'upgraded_app'")
-        newest = self.sql("SELECT id FROM audit_events ORDER BY occurred_at DESC LIMIT 1")
+        wait_for(lambda: not self.sql("SELECT 1 FROM pg_stat_activity WHERE usename = 'upgraded_app'"), "the server is disconnected")
+        self.move_times("interval '-3 years'")
         self.database.run_command("archive", "--before", time.strftime("%F", time.gmtime(time.time() - 400 * 86400)),
                                   "--file", f"{self.folder}/old.jsonl.gz")
-        self.assertEqual(self.sql(f"SELECT count(*) FROM audit_events WHERE id = '{newest}'"), "0")
+        self.assertEqual(self.sql("SELECT action FROM audit_events"), "archive.create")
         self.sql("ALTER ROLE upgraded_app LOGIN")
         self.wait_for_sweep()
         self.assertEqual(self.alarms(), [])
