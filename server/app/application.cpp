@@ -114,7 +114,7 @@ private:
     config::ServerConfig m_config;
     crypto::SystemRandom m_random;
     storage::Database m_database;
-    services::RewindWatch m_rewindWatch{m_database};
+    services::RewindWatch m_rewindWatch{m_database, sweepers::systemCall};
     storage::Migrator m_migrator;
     ChangeSignal m_changes;
     metrics::Metrics m_metrics;
@@ -414,7 +414,7 @@ void Application::Parts::startSweepers()
     addDiscoverSchedule(all, set.jobAdmin, m_config.discoverTargets,
                         times.discover.value_or(std::chrono::hours(1)));
     addHousekeeping(all, m_unitOfWork);
-    m_rewindWatch.addSweeper(all);
+    addRewindWatch(all, m_rewindWatch);
     all.list.push_back(std::make_unique<sweepers::SigningSecretWatch>(
         m_unitOfWork,
         set.fingerprints.ofSigningSecrets(m_config.jwtSecret, m_config.jwtSecretPrevious)));

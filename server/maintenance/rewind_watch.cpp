@@ -16,8 +16,7 @@ namespace {
 
 Q_LOGGING_CATEGORY(rewindLog, "sb.rewind")
 
-constexpr auto sweepInterval = 2s;
-/// Long enough for a running server to reconnect and sweep.
+/// Long enough for a running server to reconnect and refresh.
 constexpr auto waitForRunningServer = 5s;
 
 } // namespace
@@ -33,9 +32,8 @@ void RewindWatch::checkAtStart()
     const auto deadline = std::chrono::steady_clock::now() + waitForRunningServer;
     while (!hasMarker() && std::chrono::steady_clock::now() < deadline)
         std::this_thread::sleep_for(200ms);
-    if (const auto ended = hasMarker()
-                               ? std::nullopt
-                               : Recovery(m_database).endUnprotectedChanges(sweepers::systemCall()))
+    if (const auto ended =
+            hasMarker() ? std::nullopt : Recovery(m_database).endUnprotectedChanges(m_systemCall()))
         qCWarning(rewindLog).noquote()
             << u"The database was recovered, promoted or copied while no server was running. "
                u"Closed %1 that could have overwritten a newer value. After a power failure, "
@@ -45,17 +43,15 @@ void RewindWatch::checkAtStart()
     readNewestEvent();
 }
 
-void RewindWatch::addSweeper(sweepers::Sweepers &sweepers)
+bool RewindWatch::refresh()
 {
-    sweepers.addShared(u"rewind-watch"_s, sweepInterval, [this] {
-        readNewestEvent();
-        if (hasMarker())
-            return sweepers::Swept();
-        Transaction tx(m_database.connection());
-        storage::rewinds::setMarker(tx);
-        tx.commit();
-        return sweepers::Swept{.changed = 1};
-    });
+    readNewestEvent();
+    if (hasMarker())
+        return false;
+    Transaction tx(m_database.connection());
+    storage::rewinds::setMarker(tx);
+    tx.commit();
+    return true;
 }
 
 void RewindWatch::readNewestEvent()
@@ -83,7 +79,7 @@ void RewindWatch::opened()
     if (Transaction tx(m_database.connection(), storage::Access::OneSelect);
         !storage::rewinds::hasLostEvent(tx, *read, written))
         return;
-    if (Recovery(m_database).recoverIfLost(sweepers::systemCall(), *read, written))
+    if (Recovery(m_database).recoverIfLost(m_systemCall(), *read, written))
         qCCritical(rewindLog).noquote()
             << u"The database has gone back to an earlier state, so all open requests and logins "
                u"were closed. Anything revoked in the lost period is active again. Follow “After "

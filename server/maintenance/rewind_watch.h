@@ -4,8 +4,8 @@
 #pragma once
 
 #include "server/maintenance/recovery.h"
-#include "server/platform/sweepers/sweeper.h"
 
+#include <functional>
 #include <mutex>
 
 namespace sb::services {
@@ -13,14 +13,18 @@ namespace sb::services {
 class RewindWatch final : public storage::ConnectionWatch
 {
 public:
-    explicit RewindWatch(const storage::Database &database) : m_database(database) {}
+    static constexpr std::chrono::seconds refreshInterval{2};
+
+    RewindWatch(const storage::Database &database, std::function<domain::CallContext()> systemCall)
+        : m_database(database), m_systemCall(std::move(systemCall))
+    {}
 
     /// Call this once, before the server accepts calls. Waits a few seconds if it can't rule out a
     /// rewind, because a running server may be about to. Throws StorageError.
     void checkAtStart();
-    /// Adds the sweeper that follows other servers' events, and sets the marker again after
-    /// PostgreSQL has recovered without losing any.
-    void addSweeper(sweepers::Sweepers &sweepers);
+    /// Catches up with other servers' events, and sets the marker again if PostgreSQL has recovered
+    /// without losing any. Returns whether it did that. Throws StorageError.
+    bool refresh();
 
     /// Closes all open work if an event is gone.
     void opened() override;
@@ -31,6 +35,7 @@ private:
     [[nodiscard]] bool hasMarker() const;
 
     const storage::Database &m_database;
+    std::function<domain::CallContext()> m_systemCall;
     std::mutex m_mutex;
     std::optional<storage::SeenEvent> m_read;
     /// The last event that this server has written since it read `m_read`.

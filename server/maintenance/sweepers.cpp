@@ -62,4 +62,10 @@ void addHousekeeping(Sweepers &sweepers, const services::UnitOfWork &unitOfWork)
     });
 }
 
+void addRewindWatch(Sweepers &sweepers, services::RewindWatch &watch)
+{
+    sweepers.addShared(u"rewind-watch"_s, services::RewindWatch::refreshInterval,
+                       [&watch] { return Swept{.changed = watch.refresh() ? 1 : 0}; });
+}
+
 } // namespace sb::sweepers
