@@ -85,10 +85,35 @@ private:
             qFatal("cannot write %s", qPrintable(path));
     }
 
+    [[nodiscard]] int countRewindSweeps() const
+    {
+        static const QRegularExpression series(
+            uR"(sb_sweeper_runs_total\{outcome="success",task="rewind-watch"\} (\d+))"_s);
+        const Reply metrics = m_fixture->programs.call("GET", u"/metrics"_s, {});
+        return series.match(QString::fromUtf8(metrics.body)).captured(1).toInt();
+    }
+
+    /// The server would take a missing event for a rewound database. So keep it from opening a
+    /// connection, which is when it checks, until it has read the newest event again.
+    void removeUnnoticed(const QByteArray &sql) const
+    {
+        if (!waitUntil([&] { return countRewindSweeps() > 0; }))
+            qFatal("the server has not swept");
+        runSql(m_owner, "ALTER ROLE sb_app CONNECTION LIMIT 0;" + sql);
+        const int before = countRewindSweeps();
+        if (!waitUntil([&] { return countRewindSweeps() >= before + 2; }))
+            qFatal("the server has not swept again");
+        runSql(m_owner, "ALTER ROLE sb_app CONNECTION LIMIT -1");
+    }
+
     /// Runs SQL without the triggers that guard the trail, and waits until an export shows it.
     void tamper(const QByteArray &sql) const
     {
-        runSql(m_owner, "SET session_replication_role = replica;" + sql);
+        const QByteArray unguarded = "SET session_replication_role = replica;" + sql;
+        if (sql.contains("DELETE") || sql.contains("SET id ="))
+            removeUnnoticed(unguarded);
+        else
+            runSql(m_owner, unguarded);
         const QByteArray last = sqlValue(m_owner, "SELECT pg_current_xact_id()").toLatin1();
         const auto isVisible = [&] {
             return !sqlValue(m_owner, "SELECT 1 WHERE pg_snapshot_xmin(pg_current_snapshot()) > '" +

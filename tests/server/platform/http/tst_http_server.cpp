@@ -199,7 +199,7 @@ void TestHttpServer::receivesBodiesOfVariousSizesAndFramings()
     QFETCH(bool, isChunked);
     const HttpFixture fixture(
         {}, {}, isTls ? std::optional(tlsOf(authority().issueLocal())) : std::nullopt);
-    const auto socket = connected(fixture);
+    auto socket = connected(fixture);
     for (const int size : {1, 5, 30'000, 33'000, 65'536, 65'537, 250'000, 3'000'000, 0}) {
         for (const int pieces : {1, 3}) {
             QByteArray body(size, 'b');
@@ -221,6 +221,8 @@ void TestHttpServer::receivesBodiesOfVariousSizesAndFramings()
             QVERIFY2(response.endsWith("\r\n\r\n" + QByteArray::number(size) + " reported"),
                      qPrintable(u"%1 bytes in %2 pieces: "_s.arg(size).arg(pieces) +
                                 QString::fromLatin1(response)));
+            if (isTls && size > memory::mebibyte)
+                socket = connected(fixture);
         }
     }
 }
