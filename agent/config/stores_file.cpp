@@ -43,10 +43,13 @@ QString strayKeyIn(const codec::YamlFile &file)
     return {};
 }
 
-/// A forgotten dash joins two entries, which repeats their keys.
+/// A forgotten dash joins two entries and so repeats their keys. Before the first entry, it turns
+/// the list into a map.
 QString withDashAdvice(const QString &message)
 {
-    return message.endsWith(u"“cluster_name” appears twice."_s)
+    return message.endsWith(u"“cluster_name” appears twice."_s) ||
+                   message.contains("end of map not found"_L1) ||
+                   message.contains(u"must contain a “stores” list"_s)
                ? message + u" Start each store entry with a dash."_s
                : message;
 }

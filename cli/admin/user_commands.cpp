@@ -178,8 +178,9 @@ std::vector<Command> userCommands()
                       {},
                       u"Create a service account, which uses API tokens instead of a password"_s},
                      passwordOption},
-         .help = u"Create a user\n\nWithout --password-stdin, the server generates a password. It "
-                 u"is shown only once, and the user must change it after their first login."_s,
+         .help =
+             u"Create a user\n\nWithout --password-stdin, the server generates a password and "
+             u"shows it only once. Either way, the user must change it after their first login."_s,
          .examples = {u"sbctl user add ada@example.org --name \"Ada Lovelace\""_s,
                       u"sbctl user add ci@example.org --service"_s},
          .run = addUser},

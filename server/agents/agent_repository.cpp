@@ -10,6 +10,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+/// No secret is known to have this hash.
+const QByteArray clearedSecretHash(32, '\0');
+
 /// The only supported algorithm for agents' public keys.
 const QString keyAlgorithm = u"x25519"_s;
 
@@ -186,6 +189,16 @@ void agents::revoke(Transaction &tx, const QUuid &id)
     tx.execute(revokeAgent, {id});
 }
 
+void agents::clearSecret(Transaction &tx, const QUuid &id)
+{
+    // Its last heartbeat is in the past, and it can't send another.
+    static const QString markOffline =
+        u"UPDATE agents SET status = 'stale' WHERE id = ? AND status = 'active'"_s;
+
+    (void)rotateSecret(tx, id, clearedSecretHash, 0);
+    tx.execute(markOffline, {id});
+}
+
 QByteArray agents::secretHashForUpdate(Transaction &tx, const QUuid &id)
 {
     static const QString lockSecret = u"SELECT secret_hash FROM agents WHERE id = ? FOR UPDATE"_s;
@@ -201,12 +214,13 @@ std::optional<core::Timestamp> agents::rotateSecret(Transaction &tx, const QUuid
         SET secret_hash = new.hash,
             -- An unused enrollment token must not replace the new secret.
             enrolled_at = CASE WHEN a.enrollment_hash IS NOT NULL THEN coalesce(a.enrolled_at, now()) END,
-            former_secret_hash = CASE WHEN new.grace > 0 THEN a.secret_hash END,
-            previous_secret_until = CASE WHEN new.grace > 0 THEN now() + new.grace * interval '1 second' END
+            former_secret_hash = CASE WHEN new.grace > 0 AND a.secret_hash <> :cleared THEN a.secret_hash END,
+            previous_secret_until = CASE WHEN new.grace > 0 AND a.secret_hash <> :cleared THEN now() + new.grace * interval '1 second' END
         FROM (VALUES (?::uuid, ?::bytea, ?::integer)) AS new (id, hash, grace)
         WHERE a.id = new.id AND a.secret_hash <> new.hash
         RETURNING sb_us(a.previous_secret_until) AS valid_until)"_s;
-    const auto row = tx.queryRow(rotate, {id, secretHash, graceSeconds});
+    const auto row =
+        tx.queryRow(rotate, {id, secretHash, graceSeconds, {"cleared", clearedSecretHash}});
     return row ? row->optionalTime("valid_until"_L1) : std::nullopt;
 }
 

@@ -98,6 +98,8 @@ void keepPublicKey(Transaction &tx, const QUuid &id);
 /// if the agent is revoked or unknown.
 [[nodiscard]] bool heartbeat(Transaction &tx, const QUuid &id, const Heartbeat &beat);
 void revoke(Transaction &tx, const QUuid &id);
+/// Leaves the agent without a secret until it gets a new one.
+void clearSecret(Transaction &tx, const QUuid &id);
 /// Returns the hash of the current secret, and locks the agent. Empty for an unknown agent.
 [[nodiscard]] QByteArray secretHashForUpdate(Transaction &tx, const QUuid &id);
 /// Sets a new secret. The current secret stays valid for `graceSeconds`, and any older one is

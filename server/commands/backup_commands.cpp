@@ -9,6 +9,7 @@
 
 #include <QCoreApplication>
 #include <QDir>
+#include <QFile>
 #include <QProcess>
 
 namespace sb::app {
@@ -41,6 +42,12 @@ int runBackupScript(const QString &name, const CommandLine &line, const QString 
     });
     const QString path = QDir::cleanPath(QCoreApplication::applicationDirPath() +
                                          u"/../lib/secret-broker/"_s + name);
+    if (!QFile::exists(path)) {
+        printError(
+            u"%1 is missing. Reinstall the server, or copy the “lib” folder along with “bin”."_s
+                .arg(path));
+        return exit_codes::failed;
+    }
     QStringList arguments{path};
     if (line.replacesDatabase)
         arguments << u"--replace"_s;

@@ -95,9 +95,9 @@ QString textOf(const storage::LostRevocation &lost)
         return u"Cleared the password of %1. To set a new one, run: sbctl user set-password"_s.arg(
             lost.name);
     case Token:
-        return u"Revoked the API token %1."_s.arg(name);
+        return u"Revoked the API token %1 of %2."_s.arg(name, lost.userEmail);
     case Trust:
-        return u"Deleted the trust %1."_s.arg(name);
+        return u"Deleted the trust %1 of %2."_s.arg(name, lost.userEmail);
     case ScimToken:
         return u"Revoked the SCIM token %1."_s.arg(name);
     case Agent:

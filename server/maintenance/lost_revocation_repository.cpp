@@ -12,6 +12,7 @@ std::vector<LostRevocation> lost_revocations::take(Transaction &tx, Connection &
     // `what` is the number of a Revoked. An event that revoked all of a user's tokens or trusts
     // only has their count, but it covers every one that is in the backup.
     static const QString listRevoked = uR"(
+        SELECT revoked.*, owner.email AS user_email FROM (
         SELECT 0 AS what, u.id, u.email AS name, NULL::uuid AS user_id, last.metadata ->> 'cause' IS NOT DISTINCT FROM 'SCIM' AS is_by_scim
         FROM users u JOIN (SELECT DISTINCT ON (resource) * FROM lost_revocations WHERE action IN ('user.disable', 'user.enable')
                            ORDER BY resource, occurred_at DESC) AS last ON last.resource = 'user:' || u.id
@@ -39,6 +40,7 @@ std::vector<LostRevocation> lost_revocations::take(Transaction &tx, Connection &
         SELECT CASE WHEN bool_or(e.action = 'agent.revoke') THEN 5 ELSE 6 END, a.id, a.name, NULL, false
         FROM agents a JOIN lost_revocations e ON e.resource = 'agent:' || a.id
         WHERE a.status <> 'revoked' AND e.action IN ('agent.revoke', 'agent.rotate', 'agent.clear_secret') GROUP BY a.id
+        ) AS revoked LEFT JOIN users owner ON owner.id = revoked.user_id
         ORDER BY what DESC, name)"_s;
     static const QString dropTable = u"DROP TABLE lost_revocations"_s;
 
@@ -53,6 +55,7 @@ std::vector<LostRevocation> lost_revocations::take(Transaction &tx, Connection &
                          .id = row.uuid("id"_L1),
                          .name = row.text("name"_L1),
                          .userId = row.optionalUuid("user_id"_L1),
+                         .userEmail = row.text("user_email"_L1),
                          .isByScim = row.flag("is_by_scim"_L1)});
     return found;
 }

@@ -22,6 +22,7 @@ struct LostRevocation
     QString name = {};
     /// The owner of a token or trust.
     std::optional<QUuid> userId = {};
+    QString userEmail = {};
     /// Whether SCIM disabled the user, and may enable them again.
     bool isByScim = false;
 };

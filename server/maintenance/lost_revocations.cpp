@@ -68,8 +68,7 @@ std::vector<AuditEvent> revokeAgain(Transaction &tx, const LostRevocation &lost)
     case Revoked::AgentSecret:
         break;
     }
-    // No secret is known to have this hash.
-    (void)storage::agents::rotateSecret(tx, lost.id, QByteArray(32, '\0'), 0);
+    storage::agents::clearSecret(tx, lost.id);
     return eventOf(u"agent.clear_secret"_s, u"agent"_s, lost);
 }
 

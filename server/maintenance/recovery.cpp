@@ -20,9 +20,8 @@ using storage::Transaction;
 namespace {
 
 const QString restoredReason = QStringLiteral("The database was restored to an earlier state.");
-const QString possibleRewindReason =
-    QStringLiteral("The database may have gone back to an earlier state, so this change may "
-                   "already have run. Check the secret before you request it again.");
+const QString possibleRewindReason = QStringLiteral(
+    "The database may have gone back to an earlier state, so this change may already have run.");
 const QString lostKeyReason = QStringLiteral("The encryption key in the key service was lost.");
 
 /// Returns `summary` with the counts added, followed by an event for each closed request, value and

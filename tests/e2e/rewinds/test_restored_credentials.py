@@ -93,6 +93,7 @@ class RestoredCredentials(DatabaseTest):
         for _ in range(2):
             output = self.restore()
             self.assertIn("Cleared the password of changer@example.org", output)
+            self.assertIn("Revoked the API token “stolen” of victim@example.org", output)
             self.assertNotIn(ACTIVE_AGAIN, output)
             self.assertEqual([name for name in ("admin", "leaver", "returner", "changer", "victim") if self.can_log_in(name)], ["admin", "returner"])
             self.assertFalse(self.can_log_in("changer", NEW_PASSWORD))
@@ -105,7 +106,10 @@ class RestoredCredentials(DatabaseTest):
         self.log_in("admin")
         self.ask(204, "admin", f"PUT /users/{self.id_of('changer')}/password", {"password": NEW_PASSWORD})
         self.assertTrue(self.can_log_in("changer", NEW_PASSWORD))
-        self.headers["rotated"] = {"X-Agent-Secret": self.ask(200, "admin", f"POST /agents/{agents['aws-sm']}/rotate", {})["agent_secret"]}
+        self.assertEqual(self.ask(200, "admin", f"GET /agents/{agents['aws-sm']}")["status"], "stale")
+        rotated = self.ask(200, "admin", f"POST /agents/{agents['aws-sm']}/rotate", {"grace_seconds": 3600})
+        self.assertEqual([name for name, value in rotated.items() if "until" in name and value], [])
+        self.headers["rotated"] = {"X-Agent-Secret": rotated["agent_secret"]}
         self.ask(204, "rotated", f"POST /agents/{agents['aws-sm']}/heartbeat")
 
     def test_last_administrator_of_the_backup_stays_disabled(self):
