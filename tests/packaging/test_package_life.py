@@ -172,7 +172,9 @@ class PackageLife(unittest.TestCase):
         # A recipe changes the workflow of the page's protected folder.
         self.run_as("admin", "sbctl workflow create crm/prod --min-approvers 2")
         for heading in ("Roles", "Projects and environments", "Scopes", "Policies and workflows"):
-            self.run_as("admin", "set -e; " + "".join(commands_of("access", heading)))
+            # A person would confirm this weaker rule at the terminal.
+            commands = "".join(commands_of("access", heading)).replace("--workflow no-approval", "--workflow no-approval --yes")
+            self.run_as("admin", "set -e; " + commands)
 
     def life_cycle(self):
         self.write_and_read("first", "a value with 'no' end".replace("'", ""))
