@@ -43,13 +43,12 @@ QString strayKeyIn(const codec::YamlFile &file)
     return {};
 }
 
-/// A forgotten dash joins two entries and so repeats their keys. Before the first entry, it turns
-/// the list into a map.
+/// A forgotten dash joins two entries and so repeats their keys. If it's the first of several, the
+/// file isn't valid YAML.
 QString withDashAdvice(const QString &message)
 {
     return message.endsWith(u"“cluster_name” appears twice."_s) ||
-                   message.contains("end of map not found"_L1) ||
-                   message.contains(u"must contain a “stores” list"_s)
+                   message.contains("end of map not found"_L1)
                ? message + u" Start each store entry with a dash."_s
                : message;
 }
@@ -59,6 +58,9 @@ core::Result<std::vector<StoreEntry>> entriesIn(const codec::YamlFile &file)
     const auto fault = [&](const QString &pointer, const QString &what) {
         return core::failure(core::ErrorCode::InvalidValue, atLineOf(file, pointer, what));
     };
+    if (file.value["stores"_L1].isObject())
+        return fault(u"/stores"_s,
+                     u"“stores” must be a list. Start each store entry with a dash."_s);
     const QJsonArray list = file.value["stores"_L1].toArray();
     if (list.isEmpty() || list.size() > maxStores)
         return fault(u"/stores"_s,

@@ -147,13 +147,15 @@ Result<std::vector<domain::SecretPast>> loadHistories(Transaction &tx,
     constexpr qint64 maxHistoryBytes = 24 * memory::mebibyte;
     for (std::size_t count = secrets.size();; count /= 2) {
         try {
-            const memory::BatchLimit limit(memory::BatchLimit::anyRows, maxHistoryBytes);
+            const memory::BatchLimit limit(memory::BatchLimit::anyRows,
+                                           count > 1 ? memory::BatchLimit::maxBytes
+                                                     : maxHistoryBytes);
             return storage::known_values::withRequests(tx, exposedUsers, secrets.first(count));
         } catch (const memory::BatchLimit::Exceeded &) {
             if (count == 1)
                 return failure(
-                    core::ErrorCode::Unavailable,
-                    u"The history of %1 is too large for this report. An administrator can shorten it with “sb-server archive”."_s
+                    core::ErrorCode::WrongState,
+                    u"The history of %1 is too large for this report. Close its open requests, and archive old ones with “sb-server archive”."_s
                         .arg(core::quoted(names.nameOf(secrets.front().location))));
         }
     }
@@ -165,7 +167,8 @@ Result<KnownValuesPage> knownValuesPageOf(Transaction &tx,
                                           const storage::ExposedUsers &exposedUsers,
                                           const domain::KeyPageRequest &page)
 {
-    constexpr std::size_t secretsAtOnce = 100;
+    constexpr std::size_t maxSecretsAtOnce = 100;
+    std::size_t secretsAtOnce = maxSecretsAtOnce;
     const auto secrets = storage::known_values::listSecrets(tx, exposedUsers, page.after);
     const api::SecretNames names = storage::secret_names::load(tx);
     KnownValuesPage found;
@@ -180,6 +183,7 @@ Result<KnownValuesPage> knownValuesPageOf(Transaction &tx,
         if (!some)
             return failure(some);
         at += some->size();
+        secretsAtOnce = std::min(2 * some->size(), maxSecretsAtOnce);
         for (const domain::SecretPast &secret : *some) {
             auto rows = namedRowsOf(secret, exposedUsers, names, page.after);
             if (found.report.summary)

@@ -171,7 +171,8 @@ void ClientConnection::noteTlsBuffers(const Response &response)
         response.secretBody ? response.body.size() : std::min(response.body.size(), sliceBytes);
     m_tlsBufferBytes = std::max(m_tlsBufferBytes, received + sent);
     // The connection's next call could be a long poll, which can't be dropped to free them.
-    if (m_tlsBufferBytes > memory::mebibyte)
+    constexpr qint64 maxKeptBytes = 128 * 1024;
+    if (m_tlsBufferBytes > maxKeptBytes)
         m_keepAlive = false;
 }
 

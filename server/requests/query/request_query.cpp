@@ -219,7 +219,7 @@ void markOutdatedRule(Transaction &tx, AccessRequest &request)
 void warnOfBusySecret(api::AccessRequest &request, const storage::RequestWarnings &found)
 {
     if (found.hasUncomparedWrites && !request.warnings.contains("changed_since"_L1))
-        domain::warnOfManyWrites(request);
+        domain::addWarning(request, u"changed_since"_s);
     if (found.isCrowded)
         domain::warnOfManyOpenChanges(request, storage::maxComparedRequests);
 }

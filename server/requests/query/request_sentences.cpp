@@ -409,6 +409,8 @@ void warnOfValueInKey(api::AccessRequest &request, const QStringList &known)
 QString warningTextFor(const api::AccessRequest &request, const QString &code,
                        const QString &aboutGroups)
 {
+    if (code == "changed_since"_L1 && !request.undoesId)
+        return u"The secret has been changed several times since this request was submitted. Open the request to see whether it would overwrite a newer value."_s;
     const api::ProviderType &store = api::factsOf(request.targetProviderType);
     if (code == "allows_repeated_reveals"_L1 && createsDatabaseUser(request))
         return databaseAccessText(request);
@@ -445,13 +447,6 @@ void addWarning(api::AccessRequest &request, const QString &code)
     addWarningText(
         request, code,
         warningTextFor(request, code, request.quorum ? request.quorum->warning : QString()));
-}
-
-void warnOfManyWrites(api::AccessRequest &request)
-{
-    addWarningText(
-        request, u"changed_since"_s,
-        u"The secret has been changed several times since this request was submitted. Open the request to see whether it would overwrite a newer value."_s);
 }
 
 void warnOfManyOpenChanges(api::AccessRequest &request, int moreThan)

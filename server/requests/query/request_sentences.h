@@ -13,9 +13,6 @@ QString warningTextFor(const api::AccessRequest &request, const QString &code,
                        const QString &aboutGroups);
 /// Adds a code to `warnings`, with its text and its level.
 void addWarning(api::AccessRequest &request, const QString &code);
-/// Adds `changed_since` in a list or a message, if the secret has too many writes to compare them
-/// all.
-void warnOfManyWrites(api::AccessRequest &request);
 /// Adds `other_request_waits` for a secret with too many open changes to compare them all.
 void warnOfManyOpenChanges(api::AccessRequest &request, int moreThan);
 /// Adds the warnings about the secret and about the keys in `changes`.

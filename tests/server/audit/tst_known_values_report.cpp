@@ -349,7 +349,7 @@ private Q_SLOTS:
         };
         QCOMPARE(inflate("13").object().value("items"_L1).toArray().size(), 2);
         const Reply refused = inflate("25");
-        QCOMPARE(refused.status, 503);
+        QCOMPARE(refused.status, 409);
         QVERIFY2(refused.body.contains("app/first") && refused.body.contains("sb-server archive"),
                  refused.body.constData());
     }

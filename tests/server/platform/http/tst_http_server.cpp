@@ -221,7 +221,7 @@ void TestHttpServer::receivesBodiesOfVariousSizesAndFramings()
             QVERIFY2(response.endsWith("\r\n\r\n" + QByteArray::number(size) + " reported"),
                      qPrintable(u"%1 bytes in %2 pieces: "_s.arg(size).arg(pieces) +
                                 QString::fromLatin1(response)));
-            if (isTls && size > memory::mebibyte)
+            if (isTls && size > 128 * 1024)
                 socket = connected(fixture);
         }
     }

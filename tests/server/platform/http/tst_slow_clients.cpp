@@ -118,7 +118,7 @@ private Q_SLOTS:
     {
         const HttpFixture fixture({}, {}, tlsIf(true));
         const auto sender = connected(fixture);
-        sender->write(upload("/report", 2 * mebibyte));
+        sender->write(upload("/report", 200'000));
         QVERIFY(receive(*sender, " reported").toLower().contains("connection: close"));
     }
 
@@ -138,9 +138,9 @@ private Q_SLOTS:
     {
         const HttpFixture fixture({}, {}, tlsIf(true));
         const auto sender = connected(fixture);
-        sender->write(upload("/reserved", 200'000));
+        sender->write(upload("/reserved", 100'000));
         QVERIFY(receive(*sender, " reserved").startsWith("HTTP/1.1 200"));
-        QTRY_COMPARE(fixture.server->figures().budgetBytesUsed / 1000, 200);
+        QTRY_COMPARE(fixture.server->figures().budgetBytesUsed / 1000, 100);
         sender->abort();
         QTRY_COMPARE(fixture.server->figures().budgetBytesUsed, 0);
     }

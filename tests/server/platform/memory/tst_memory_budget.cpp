@@ -5,6 +5,7 @@
 #include "tests/support/services/postgres_fixture.h"
 
 #include <future>
+#include <thread>
 
 #include <QTest>
 
@@ -63,6 +64,24 @@ private Q_SLOTS:
         });
         responses.resize(50 * mebibyte);
         QCOMPARE(usedAfterWaiting.get(), 90 * mebibyte);
+    }
+
+    void callThatHasUsedUpItsWaitIsNotAdmittedLater()
+    {
+        Budget budget({.secondCallBytes = 0, .maxWait = std::chrono::seconds(2)});
+        Claim first(budget);
+        Claim second(budget);
+        QVERIFY(first.growInTurn(200 * mebibyte));
+        QVERIFY(!second.growInTurn(3 * mebibyte));
+        // A second wait would last until this makes room.
+        const std::jthread releaser([&](const std::stop_token &stop) {
+            std::mutex mutex;
+            std::unique_lock lock(mutex);
+            std::condition_variable_any().wait_for(lock, stop, std::chrono::milliseconds(1900),
+                                                   [] { return false; });
+            first.resize(0);
+        });
+        QVERIFY(!second.growInTurn(3 * mebibyte));
     }
 
     void queryStopsWithoutRoomAndLeavesItsTransactionUsable()

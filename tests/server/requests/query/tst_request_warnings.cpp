@@ -1,6 +1,7 @@
 // Details that voters see on a request: the votes that count, the remaining approvers, warnings
 // about later changes, and the actions open to the caller.
 #include "server/requests/expiry.h"
+#include "server/requests/query/request_sentences.h"
 #include "tests/support/services/job_fixture.h"
 #include "tests/support/services/secret_rows.h"
 
@@ -221,6 +222,10 @@ void TestRequestWarnings::newerValueIsFoundAmongManyWrites()
         SELECT (jsonb_populate_record(r, jsonb_build_object('id', gen_random_uuid(), 'job_id', NULL))).*
         FROM access_requests r, generate_series(1, 100) WHERE r.status = 'executed')");
     QVERIFY(isTagged(u"changed since"_s));
+    // Notifications get their text from the same function.
+    QVERIFY(domain::warningTextFor(*fixture.query.get(fixture.as(fixture.admin), older),
+                                   u"changed_since"_s, {})
+                .contains("Open the request"_L1));
     QVERIFY(!warnings(fixture, older).contains(u"newer_change"_s));
     write(u"K"_s);
     QVERIFY(warnings(fixture, older).contains(u"newer_change"_s));
