@@ -195,8 +195,12 @@ class SettingsFile(unittest.TestCase):
         # A drop-in may provide the rest.
         self.assertEqual(run(check, typed="SB_VAULT_KV_PREFIX=team\nSB_AGENT_SECRET_FILE=/missing\n").stderr, "")
         stores = self.write("stores.yaml", "stores:\n  - cluster_name: eu\n    cluster_name: us\n")
+        only = self.write("only.yaml", "stores:\n    cluster_name: eu\n")
+        first = self.write("first.yaml", "stores:\n    cluster_name: eu\n  - cluster_name: us\n")
         for line, message in (("SB_VAULT_PREFIX=team", "Did you mean SB_VAULT_KV_PREFIX?"), ("SB_VAULT_KV_PREFIX: team", "Line 1 of"),
-                              (f"SB_STORES_FILE={stores}", "Start each store entry with a dash")):
+                              (f"SB_STORES_FILE={stores}", "Start each store entry with a dash"),
+                              (f"SB_STORES_FILE={only}", "Start each store entry with a dash"),
+                              (f"SB_STORES_FILE={first}", "Start each store entry with a dash")):
             self.assertIn(message, run(check, typed=line, code=2).stderr)
         entry = "stores:\n  - cluster_name: eu\n    SB_VAULT_ADDR: https://vault.example.org\n    SB_VAULT_TOKEN_FILE: /missing\n"
         self.assertEqual(run(check, typed=f"SB_STORES_FILE={self.write('stores.yaml', entry)}").stderr, "")
