@@ -458,8 +458,7 @@ std::vector<Command> adminCommands()
          .positionals = {agentName},
          .options = {{.name = graceOption,
                       .valueName = u"DURATION"_s,
-                      .help = u"How long the old secret remains valid (default: 1h)"_s,
-                      .formerName = u"--grace-seconds"_s},
+                      .help = u"How long the old secret remains valid (default: 1h)"_s},
                      identityFile},
          .help = u"Rotate an agent's secret\n\nYou can also use this if an agent has lost its "
                  u"identity. The new secret is shown only once."_s,

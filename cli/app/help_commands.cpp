@@ -33,10 +33,9 @@ int printJson(const QJsonObject &object)
 int help(const Invocation &given)
 {
     const QStringList words{given.argument(u"group"_s), given.argument(u"command"_s)};
-    const QStringList typed = words.first().isEmpty()  ? QStringList()
+    const QStringList about = words.first().isEmpty()  ? QStringList()
                               : words.last().isEmpty() ? words.mid(0, 1)
                                                        : words;
-    const QStringList about = withCurrentCommand({.plain = typed}).plain;
     if (isJson(given))
         return printJson(commandsAsJson(about).toObject());
     if (given.has(u"--markdown"_s))

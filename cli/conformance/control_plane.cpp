@@ -212,13 +212,10 @@ PlainResponse ControlPlane::claim(const PlainRequest &request)
         if (!m_abilities.contains(ability.toString()))
             m_abilities.append(ability.toString());
     }
-    const QJsonArray leftOut = claimBody.value(u"except_providers"_s).toArray();
-    const QJsonArray noPatchesOf = claimBody.value(u"except_patches_of"_s).toArray();
     const auto next = std::find_if(m_queue.begin(), m_queue.end(), [&](const QUuid &id) {
         const Job &job = m_jobs.at(id);
         const QJsonValue provider = job.payload.value(u"target_provider_type"_s);
-        return !leftOut.contains(provider) && !isPaused(claimBody, provider, job.type) &&
-               !(job.type == "patch"_L1 && noPatchesOf.contains(provider));
+        return !isPaused(claimBody, provider, job.type);
     });
     if (next == m_queue.end())
         return {.status = 204};

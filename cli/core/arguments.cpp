@@ -42,7 +42,7 @@ std::unexpected<core::Error> wrong(const QString &message)
 QString synonymOf(const QString &word, const QStringList &known)
 {
     static const std::vector<QStringList> alike{
-        {u"create"_s, u"add"_s, u"mint"_s, u"new"_s},
+        {u"create"_s, u"add"_s, u"mint"_s, u"enroll"_s, u"new"_s},
         {u"delete"_s, u"remove"_s, u"revoke"_s, u"archive"_s, u"forget"_s, u"rm"_s},
         {u"update"_s, u"set-permissions"_s, u"set-targets"_s, u"set-type"_s, u"edit"_s, u"set"_s},
         {u"show"_s, u"get"_s, u"view"_s, u"describe"_s},
@@ -178,10 +178,7 @@ Result<void> addOption(Invocation &invocation, const Command &command, const QSt
     if (value) {
         if (const auto checked = checkValue(*option, *value); !checked)
             return checked;
-        bool isNumber = false;
-        (void)value->toLongLong(&isNumber);
-        values.append(isNumber && name == option->formerName ? *value + option->formerUnit
-                                                             : *value);
+        values.append(*value);
         invocation.inOrder.append({option->name, values.last()});
     }
     return {};
@@ -305,24 +302,6 @@ Command formFor(const Command &command, const QStringList &arguments)
     return isUnknownType ? command : named;
 }
 
-SplitWords withCurrentCommand(SplitWords parts)
-{
-    for (const FormerCommand &former : formerCommands()) {
-        if (parts.plain.mid(0, former.words.size()) != former.words)
-            continue;
-        QStringList plain;
-        for (const QString &word : former.now) {
-            if (word.startsWith(u'-'))
-                parts.options.prepend({word, std::nullopt});
-            else
-                plain.append(word);
-        }
-        parts.plain = plain + parts.plain.mid(former.words.size());
-        break;
-    }
-    return parts;
-}
-
 SplitWords splitWords(const QStringList &words)
 {
     SplitWords parts;
@@ -346,7 +325,7 @@ SplitWords splitWords(const QStringList &words)
             parts.options.append({word, std::nullopt});
         }
     }
-    return withCurrentCommand(std::move(parts));
+    return parts;
 }
 
 Result<Parsed> parseArguments(const QStringList &words)

@@ -18,7 +18,7 @@ struct SplitWords
 };
 
 /// Splits a command line. Accepts `--name value`, `--name=value`, `-nvalue`, and `--` to end the
-/// options. A command's former name is replaced with its current one.
+/// options.
 [[nodiscard]] SplitWords splitWords(const QStringList &words);
 
 struct Parsed
@@ -32,10 +32,6 @@ struct Parsed
 /// Returns the form of the command that these arguments use: namedForm() if the command accepts a
 /// secret's name and the first argument isn't a store type.
 [[nodiscard]] Command formFor(const Command &command, const QStringList &arguments);
-
-/// Replaces a former command name at the start of `parts.plain` with the current one. Any arguments
-/// after it are kept.
-[[nodiscard]] SplitWords withCurrentCommand(SplitWords parts);
 
 /// Returns the error message for a command line that doesn't start with a known command, including
 /// a suggestion.

@@ -25,14 +25,14 @@ std::size_t groupPositionOf(const Command &command)
     return position;
 }
 
-/// Sets the former names of `--store` and `--reason`, which are the same in every command.
-void addFormerNames(Command &command)
+/// Sets the aliases of `--store` and `--reason`, which are the same in every command.
+void addAliases(Command &command)
 {
     for (Option &option : command.options) {
         if (option.name == "--store"_L1)
-            option.formerName = u"--cluster"_s;
+            option.alias = u"--cluster"_s;
         if (option.name == "--reason"_L1)
-            option.formerName = u"--justification"_s;
+            option.alias = u"--justification"_s;
     }
 }
 
@@ -74,22 +74,13 @@ const std::vector<Command> &commandTable()
             std::move(commands.begin(), commands.end(), std::back_inserter(all));
         std::ranges::move(namedSecretCommands(), std::back_inserter(all));
         std::ranges::move(dailyCommands(all), std::back_inserter(all));
-        std::ranges::for_each(all, addFormerNames);
+        std::ranges::for_each(all, addAliases);
         std::stable_sort(all.begin(), all.end(), [](const Command &left, const Command &right) {
             return groupPositionOf(left) < groupPositionOf(right);
         });
         return all;
     }();
     return table;
-}
-
-const std::vector<FormerCommand> &formerCommands()
-{
-    static const std::vector<FormerCommand> former{
-        {{u"agent"_s, u"mint"_s}, {u"agent"_s, u"create"_s}},
-        {{u"agent"_s, u"enroll"_s}, {u"agent"_s, u"create"_s, u"--token"_s}},
-        {{u"sessions"_s}, {u"session"_s, u"list"_s}}};
-    return former;
 }
 
 const std::vector<CommandSection> &commandSections()
@@ -202,7 +193,7 @@ const Option *findOption(const Command *command, const QString &name)
 {
     const auto findIn = [&](const std::vector<Option> &options) {
         const auto found = std::find_if(options.begin(), options.end(), [&](const Option &option) {
-            return option.name == name || option.formerName == name;
+            return option.name == name || option.alias == name;
         });
         return found == options.end() ? nullptr : &*found;
     };

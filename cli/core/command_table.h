@@ -29,11 +29,12 @@ struct Option
     QStringList words = {};
     /// Keys of a `KEY=VALUE` option. Completion offers them.
     QStringList keys = {};
-    /// Name of the option in earlier versions. It keeps working, but help and completion do not
-    /// show it.
-    QString formerName = {};
-    /// The unit to assume for a bare number when the option is given by its former name.
-    QString formerUnit = {};
+    /// A second spelling, which help and completion do not show.
+    QString alias = {};
+};
+
+/// The unit to assume for a bare number when the option is given by its former name.
+QString formerUnit = {};
 };
 
 /// Returns the option's allowed values, or an empty list if it accepts any string.
@@ -91,16 +92,6 @@ struct Command
 /// Returns the command with a single `name` argument in place of its usual ones. If the command has
 /// a `--key` option, keys may follow the name.
 [[nodiscard]] Command namedForm(Command command);
-
-/// Name of a command in earlier versions. It keeps working, but help and completion do not show it.
-struct FormerCommand
-{
-    QStringList words = {};
-    /// The current words and options that it expands to.
-    QStringList now = {};
-};
-
-[[nodiscard]] const std::vector<FormerCommand> &formerCommands();
 
 /// Commands with the same first word, as `sbctl help --all` lists them.
 struct CommandGroup

@@ -117,9 +117,7 @@ std::vector<Command> tokenCommands()
          .options =
              {{.name = validOption,
                .valueName = u"DURATION"_s,
-               .help = u"Time until the token expires, up to 365d (default: 90d)"_s,
-               .formerName = u"--days"_s,
-               .formerUnit = u"d"_s},
+               .help = u"Time until the token expires, up to 365d (default: 90d)"_s},
               {u"--permission"_s, u"PERMISSION"_s,
                u"Permission to give the token (default: all of the account's current permissions)"_s,
                true},

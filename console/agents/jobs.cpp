@@ -169,7 +169,7 @@ public:
                  .run =
                      [this](const Job &job) {
                          Q_EMIT pageWanted(
-                             u"secret"_s,
+                             u"secrets"_s,
                              secretArgument(job.secretId.value_or(QUuid()), job.shownName()));
                      },
                  .isShown = [](const Job &job) { return job.secretId.has_value(); }});

@@ -232,13 +232,6 @@ void MainWindow::showPalette()
     m_paletteAction->setVisible(false);
     std::vector<PaletteCommand> commands = commandsOf(m_menu->actions());
     m_paletteAction->setVisible(true);
-    for (const FormerPage &former : formerPages()) {
-        const PageInfo *now = pageInfo(former.id);
-        if (now && now->title != former.title && !former.title.isEmpty())
-            commands.push_back({.title = tr("Go: %1 (%2)").arg(former.title, now->title),
-                                .icon = icon(now->icon),
-                                .run = [this, id = former.id] { showPage(id); }});
-    }
     if (Page *shown = currentPage()) {
         for (PaletteCommand &each : commandsIn(*shown, shown->info().title))
             commands.push_back(std::move(each));
@@ -364,7 +357,7 @@ void MainWindow::buildPages()
     for (const PageSection &section : allSections())
         addSection(section);
     m_goMenu->addAction(icon(u"requests"_s), tr("All requests"), this,
-                        [this] { showPage(u"requests"_s); });
+                        [this] { showPage(u"inbox"_s, u"status="_s); });
     for (const PageEntry &entry : allPages()) {
         if (!entry.info.listId.isEmpty() && mayOpen(entry.info))
             m_pageSlots[entry.info.id] = {.entry = &entry};
@@ -384,12 +377,9 @@ void MainWindow::buildPages()
 
 bool MainWindow::mayOpen(const PageInfo &info) const
 {
-    const auto leadsHere = [&](const FormerPage &former) {
-        return former.successor == info.id && m_session.may(former.permission);
-    };
-    return !m_session.user().id.isNull() &&
-           (info.permission.isEmpty() || m_session.may(info.permission) ||
-            m_session.may(info.otherPermission) || std::ranges::any_of(formerPages(), leadsHere));
+    const auto isHeld = [this](const QString &permission) { return m_session.may(permission); };
+    return !m_session.user().id.isNull() && (info.permission.isEmpty() || isHeld(info.permission) ||
+                                             std::ranges::any_of(info.otherPermissions, isHeld));
 }
 
 void MainWindow::addSection(const PageSection &section)
@@ -487,13 +477,13 @@ void MainWindow::showNotice(const QString &text)
 
 const PageInfo *MainWindow::pageInfo(const QString &id) const
 {
-    const auto found = m_pageSlots.find(todaysPageId(id));
+    const auto found = m_pageSlots.find(id);
     return found == m_pageSlots.end() ? nullptr : &found->second.entry->info;
 }
 
 Page *MainWindow::page(const QString &id)
 {
-    const auto found = m_pageSlots.find(todaysPageId(id));
+    const auto found = m_pageSlots.find(id);
     if (found == m_pageSlots.end())
         return nullptr;
     if (!found->second.made)
@@ -508,8 +498,6 @@ Page *MainWindow::currentPage() const
 
 void MainWindow::showPage(const QString &id, const QString &argument)
 {
-    if (id == "requests"_L1 && argument.isEmpty())
-        return showPage(id, u"status="_s);
     Page *wanted = page(id);
     if (!m_session.isSignedIn() && (!wanted || !argument.isEmpty())) {
         m_wantedPage = {id, argument};

@@ -44,9 +44,9 @@ std::vector<NamedKind> namedKinds()
     return {{Kind::Users, u"users"_s, tr("User")},
             {Kind::Projects, u"projects"_s, tr("Project")},
             {Kind::Policies, u"policies"_s, tr("Rule")},
-            {Kind::Workflows, u"workflows"_s, tr("Workflow")},
+            {Kind::Workflows, u"policies"_s, tr("Workflow")},
             {Kind::Roles, u"roles"_s, tr("Role")},
-            {Kind::Agents, u"agents"_s, tr("Agent")}};
+            {Kind::Agents, u"stores"_s, tr("Agent")}};
 }
 
 QString resultTitle(const QString &word, QStringList parts)

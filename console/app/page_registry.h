@@ -20,24 +20,9 @@ struct PageSection
     bool isManaging = false;
 };
 
-/// A page from an earlier version of the console. Opening its ID or searching for its title leads
-/// to the page that replaced it, which receives the same argument.
-struct FormerPage
-{
-    QString id = {};
-    /// If empty, the page isn't offered in the search.
-    QString title = {};
-    QString successor = {};
-    /// Users with this permission may also open the successor.
-    QString permission = {};
-};
-
 [[nodiscard]] const std::vector<PageSection> &allSections();
 /// Returns the pages of all sections, in order.
 [[nodiscard]] const std::vector<PageEntry> &allPages();
-[[nodiscard]] const std::vector<FormerPage> &formerPages();
-/// Returns the id of the successor if the page no longer exists, or else `id` itself.
-[[nodiscard]] QString todaysPageId(const QString &id);
 /// True for administrators and auditors, meaning users who may do more than request and approve.
 [[nodiscard]] bool isOverseer(const Session &session);
 

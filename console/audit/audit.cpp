@@ -219,7 +219,7 @@ Callback AuditPage::linkOfName(const api::AuditName &name, const QString &text)
         {u"user"_s, {u"users"_s, may::userEdit}},
         {u"role"_s, {u"roles"_s, may::roleEdit}},
         {u"policy"_s, {u"policies"_s, may::policyEdit}},
-        {u"workflow"_s, {u"workflows"_s, may::workflowEdit}},
+        {u"workflow"_s, {u"policies"_s, may::workflowEdit}},
         {u"project"_s, {u"projects"_s, may::projectEdit}},
         {u"agent"_s, {u"stores"_s, may::agentList}},
         {u"secret"_s, {u"secrets"_s, may::secretList}},

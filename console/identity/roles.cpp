@@ -161,10 +161,12 @@ private:
 
 PageEntry rolesPage()
 {
-    return pageOf<RolesPage>({.id = u"roles"_s,
-                              .title = tr("Roles"),
-                              .icon = u"roles"_s,
-                              .permission = model::permissions::roleEdit});
+    return pageOf<RolesPage>(
+        {.id = u"roles"_s,
+         .title = tr("Roles"),
+         .icon = u"roles"_s,
+         .permission = model::permissions::roleEdit,
+         .otherPermissions = {model::permissions::userRoleEdit, model::permissions::userEdit}});
 }
 
 Record<Role> roles(Session &session, NameDirectory &names)

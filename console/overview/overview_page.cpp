@@ -262,7 +262,8 @@ private:
         const auto &latest = m_loader.facts().latest;
         Section section{.name = u"latest"_s,
                         .title = tr("Latest requests"),
-                        .action = {u"allRequests"_s, tr("Show all"), linkTo(u"requests"_s),
+                        .action = {u"allRequests"_s, tr("Show all"),
+                                   linkTo(u"inbox"_s, u"status="_s),
                                    tr("Show all requests you have access to")}};
         if (!latest)
             section.text = unavailableText(gaps, tr("requests"));

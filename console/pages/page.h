@@ -34,9 +34,9 @@ struct PageInfo
     QString icon = {};
     /// Permission that the page requires. Empty: the page is available to all users.
     QString permission = {};
-    /// An alternative to `permission`, for a page that combines two subjects. A user with either
-    /// permission may open the page.
-    QString otherPermission = {};
+    /// Alternatives to `permission`, for a page that combines several subjects. A user with any of
+    /// them may open the page.
+    QStringList otherPermissions = {};
     /// Creates the page at sign-in, for pages that do work while hidden. Other pages are created
     /// when they are first opened.
     bool isMadeAtOnce = false;

@@ -409,7 +409,7 @@ PageEntry policiesPage()
                               .title = tr("In order"),
                               .icon = u"policy"_s,
                               .permission = model::permissions::policyEdit,
-                              .otherPermission = model::permissions::workflowEdit});
+                              .otherPermissions = {model::permissions::workflowEdit}});
 }
 
 } // namespace sb::console

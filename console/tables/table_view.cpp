@@ -401,7 +401,11 @@ void TableView::restoreLayout(const QByteArray &layout)
     QDataStream in(layout);
     QByteArray signature;
     QByteArray state;
-    in >> signature >> state;
+    QMap<QString, QString> filters;
+    QStringList fixed;
+    QStringList leftOut;
+    QStringList chosen;
+    in >> signature >> state >> filters >> fixed >> leftOut >> chosen;
     if (in.status() != QDataStream::Ok || signature != columnSignature())
         return;
     m_isRestoring = true;
@@ -413,27 +417,9 @@ void TableView::restoreLayout(const QByteArray &layout)
     if (header.sortIndicatorSection() < 0)
         header.setSortIndicator(m_table->table().firstOrder(), Qt::AscendingOrder);
     m_table->sort(header.sortIndicatorSection(), header.sortIndicatorOrder());
-    // Older layouts have no column filters and end here, so `filters` stays empty for them.
-    QMap<QString, QString> filters;
-    in >> filters;
     for (int column = 0; column < m_table->columnCount(); ++column)
         m_table->setColumnFilter(column, filters.value(m_table->table().styleOf(column).id));
-    const bool isOlder = in.atEnd();
-    QStringList fixed;
-    in >> fixed;
-    std::set<int> fixedColumns;
-    for (const int column : shownColumns()) {
-        // Older layouts have no list of fixed columns. For those, treat every non-default width as
-        // set by the user, except the last column's, which was stretched to fill the table.
-        if (isOlder ? header.sectionSize(column) != m_fitter->usualWidth(column) &&
-                          column != shownColumns().back()
-                    : fixed.contains(m_table->table().styleOf(column).id))
-            fixedColumns.insert(column);
-    }
-    m_fitter->setFixedColumns(std::move(fixedColumns));
-    QStringList leftOut;
-    QStringList chosen;
-    in >> leftOut >> chosen;
+    m_fitter->setFixedColumns(columnsWithIds(fixed, m_table->table()));
     m_fitter->forgetLeftOut();
     for (const int column : columnsWithIds(leftOut, m_table->table()))
         header.setSectionHidden(column, false);

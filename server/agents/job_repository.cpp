@@ -67,7 +67,6 @@ const QString isForMe = uR"(
     AND (c.required_ability IS NULL OR jsonb_exists_all(:abilities, string_to_array(c.required_ability, ' ')))
     AND (c.write_version IS NULL OR jsonb_exists(:abilities, 'versions'))
     AND (NOT c.generates OR jsonb_exists(:abilities, 'generate'))
-    AND NOT jsonb_exists(:no_jobs_of, %type) AND (c.job_type <> 'patch' OR NOT jsonb_exists(:no_patches_of, %type))
     AND (EXISTS (SELECT FROM own WHERE %store AND (own.paused IS NULL OR own.paused = 'patches' AND c.job_type <> 'patch'))
          OR CASE WHEN c.store_id IS NULL AND (me.agent).linked_stores IS NULL AND (c.job_type = 'discover' OR %name IS NOT NULL)
                  THEN sb_serves_unknown_store(me.agent, %type, %name) AND (c.job_type = 'discover' OR sb_store_called(%type, %name) IS NULL) END))"_s;
@@ -79,7 +78,7 @@ const QString isSameSecret = uR"(
 /// The abilities that the agent offers for changes to the store of job `c`, or NULL if it doesn't
 /// accept changes there.
 const QString offeredForChanges = uR"(
-    CASE WHEN NOT jsonb_exists(:no_patches_of, %type) AND NOT EXISTS (SELECT FROM own WHERE own.store_id = c.store_id AND own.paused IS NOT NULL)
+    CASE WHEN NOT EXISTS (SELECT FROM own WHERE own.store_id = c.store_id AND own.paused IS NOT NULL)
          THEN :abilities::jsonb END)"_s;
 
 /// Whether job `c` can run now. A job's `created_at` is when it becomes due: either at approval or
@@ -351,8 +350,6 @@ std::optional<api::Job> jobs::claim(Transaction &tx, const Claimer &claimer)
     const auto row = tx.queryRow(claimOldest, {{"agent", claimer.agentId},
                                                {"stores", stores},
                                                {"abilities", jsonText(claimer.abilities)},
-                                               {"no_jobs_of", jsonText(claimer.exceptProviders)},
-                                               {"no_patches_of", jsonText(claimer.exceptPatchesOf)},
                                                {"max_attempts", claimer.maxAttempts},
                                                {"max_idle_claims", claimer.maxIdleClaims},
                                                {"claim", claimer.newClaimId},

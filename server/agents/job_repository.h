@@ -36,10 +36,6 @@ struct Claimer
     int leaseSeconds = 120;
     int maxAttempts = 3;
     int maxIdleClaims = 10;
-    /// Providers whose jobs are skipped.
-    QStringList exceptProviders = {};
-    /// Providers whose patches are skipped.
-    QStringList exceptPatchesOf = {};
     /// The stores reported in the claim, each with its `paused` member. If unset, the stores from
     /// the agent's last heartbeat are used.
     std::optional<QJsonArray> stores = {};

@@ -127,7 +127,7 @@ private:
     kms::VaultTransitKms *m_vault = nullptr;
     std::unique_ptr<ServiceSet> m_services;
     handlers::Routes m_routes;
-    /// The routes in m_routes, plus copies at the paths that they had in earlier versions.
+    /// The routes in m_routes, plus the browser pages, which the API description omits.
     handlers::Routes m_servedRoutes;
     handlers::Routes m_metricsRoutes;
     MetricsCollector m_figures;
@@ -249,13 +249,9 @@ Result<void> Application::Parts::prepareSchema()
                        state.fault.isEmpty()
                            ? u"The database has pending migrations. Run: sb-server migrate"_s
                            : state.fault);
-    for (const QString &grant : grantsThatGainReach(m_database))
-        process::logLine(process::LogLevel::Warning, u"sb.upgrade",
-                         u"This grant now also covers secrets in KV mounts: "_s + grant);
-    for (const QString &rule : rulesThatGainByDefaultMounts(m_database))
-        process::logLine(process::LogLevel::Warning, u"sb.upgrade",
-                         u"A store's default mount may widen the scope of the "_s + rule);
     m_migrator.apply();
+    if (const QString note = manualStepsNote(state.applied); !note.isEmpty())
+        process::logLine(process::LogLevel::Warning, u"sb.upgrade", note);
     return {};
 }
 
@@ -339,7 +335,7 @@ http::ServerOptions Application::Parts::serverOptions(const process::ListenAddre
 Result<void> Application::Parts::listen()
 {
     addApiRoutes(m_routes, *m_services);
-    m_servedRoutes.table = withFormerPaths(m_routes.table);
+    m_servedRoutes.table = m_routes.table;
     if (m_config.hasPages)
         addPages(m_servedRoutes);
     http::ServerOptions options = serverOptions(m_config.listen);
@@ -401,7 +397,6 @@ void Application::Parts::startSweepers()
     const ServiceSet &set = *m_services;
     sweepers::Sweepers all;
     addRequestSweepers(all, set.expiry, set.decision, times.requestsExpired, times.wrapsExpired);
-    addSetSweeper(all, m_unitOfWork, times.requestsExpired);
     addApproverReminders(all, m_outbox, times.requestsExpired);
     addWatchMessages(all, m_outbox, times.secretsStale, times.requestsExpired);
     addGrantSweepers(all, set.grantAdmin, times.requestsExpired);

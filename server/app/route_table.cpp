@@ -16,10 +16,8 @@
 #include "server/policies/routes.h"
 #include "server/projects/routes.h"
 #include "server/requests/routes.h"
-#include "shared/contract/former_routes.h"
 #include "shared/crypto/sha256.h"
 
-#include <algorithm>
 #include <future>
 
 #include <QJsonDocument>
@@ -156,19 +154,6 @@ void addApiRoutes(handlers::Routes &routes, ServiceSet &set)
     http::findItems(routes.table);
     markAdministration(routes.table);
     openapi::holdBodiesToSchemas(routes.table);
-}
-
-http::RouteTable withFormerPaths(http::RouteTable table)
-{
-    for (const auto &[path, formerPath] : contract::routes::formerPaths) {
-        const auto found =
-            std::find_if(table.begin(), table.end(),
-                         [name = path](const http::Route &route) { return route.path == name; });
-        http::Route same = *found;
-        same.path = formerPath;
-        table.push_back(std::move(same));
-    }
-    return table;
 }
 
 } // namespace sb::app

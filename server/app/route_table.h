@@ -9,7 +9,5 @@ namespace sb::app {
 /// Adds the routes that are part of the API description. Some handlers read `routes`, so it must
 /// not be moved or destroyed.
 void addApiRoutes(handlers::Routes &routes, ServiceSet &set);
-/// Adds the paths that routes had in earlier versions. They are not part of the API's description.
-[[nodiscard]] http::RouteTable withFormerPaths(http::RouteTable table);
 
 } // namespace sb::app

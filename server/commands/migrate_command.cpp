@@ -35,23 +35,6 @@ void grantPrivileges(const Migrator &migrator, const QString &named)
         print(u"Access granted to %1."_s.arg(roles.join(u", "_s)));
 }
 
-void printWhoGainsReach(const Database &database)
-{
-    const QStringList grants = grantsThatGainReach(database);
-    if (!grants.isEmpty())
-        print(u"A role granted for a project or environment now also covers its secrets in KV "
-              u"mounts. These grants cover more secrets than before:\n  "_s +
-              grants.join(u"\n  "_s));
-    const QStringList rules = rulesThatGainByDefaultMounts(database);
-    if (!rules.isEmpty())
-        print(u"Once a Vault store's agents report their default mount, requests for that mount "
-              u"and requests without a mount are treated the same. A rule for that mount will then "
-              u"also apply to requests without one, and a grant without kv_mount will also cover "
-              u"that mount. The following may cover more than before (run “sbctl policy lint” to "
-              u"see which ones do):\n  "_s +
-              rules.join(u"\n  "_s));
-}
-
 void printMissingTargets(const Database &database)
 {
     const QStringList lines = environmentsWithoutTargets(database);
@@ -128,16 +111,12 @@ int migrateDatabase(const QString &url, const QString &appRole)
         printError(why + u" Nothing was changed."_s);
         return exit_codes::failed;
     }
-    printWhoGainsReach(database);
-    const bool decidesStores = !hasStoresAsRows(database);
     const int applied = migrator.apply([] {
         print(u"The database was moved from another PostgreSQL instance. New audit events will now "
               u"be recorded in the correct order."_s);
     });
     print(applied == 0 ? u"The schema is up to date."_s : u"Applied %1 migrations."_s.arg(applied));
-    for (const QString &note : decidesStores ? storeDecisions(database) : QStringList())
-        print(note);
-    for (const QString &note : applied > 0 ? agentsThatLostStores(database) : QStringList())
+    if (const QString note = manualStepsNote(state.applied); !note.isEmpty())
         print(note);
     if (applied > 0)
         printMissingTargets(database);

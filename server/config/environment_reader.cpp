@@ -195,15 +195,6 @@ void readIdentity(SettingSource &settings, ServerConfig &config)
 {
     config.jwtSecret = jwtSecret(settings, u"SB_JWT_SECRET"_s);
     config.jwtSecretPrevious = jwtSecret(settings, u"SB_JWT_SECRET_PREVIOUS"_s);
-    // Older versions included a byte order mark or line break in the secret, and signed logins with
-    // the resulting key. Keep signing with that key, because SB_JWT_SECRET_PREVIOUS may already
-    // hold a different one.
-    if (core::SecretBytes earlier = settings.earlierSecret(u"SB_JWT_SECRET"_s);
-        !earlier.isEmpty()) {
-        std::swap(earlier, config.jwtSecret);
-        if (config.jwtSecretPrevious.isEmpty())
-            config.jwtSecretPrevious = std::move(earlier);
-    }
     config.tokenLifetime = std::chrono::duration_cast<std::chrono::seconds>(
         settings.duration(u"SB_JWT_TOKEN_TTL"_s, config.tokenLifetime, 1min, 24h * 31));
     config.requiresSecondFactor =
@@ -292,8 +283,6 @@ void readNotifications(SettingSource &settings, NotificationSettings &notificati
 {
     notifications.webhookSecret = webhookSecret(settings, u"SB_WEBHOOK_SECRET"_s);
     notifications.previousWebhookSecret = webhookSecret(settings, u"SB_WEBHOOK_SECRET_PREVIOUS"_s);
-    if (notifications.previousWebhookSecret.isEmpty())
-        notifications.previousWebhookSecret = settings.earlierSecret(u"SB_WEBHOOK_SECRET"_s);
     readMail(settings, notifications.mail);
     notifications.caPem = settings.certificates(u"SB_OUTBOUND_CA_FILE"_s);
     notifications.interval =

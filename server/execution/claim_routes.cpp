@@ -22,7 +22,6 @@ using codec::TimeFormat;
 
 namespace {
 
-constexpr qsizetype maxExceptions = 100;
 constexpr qsizetype maxReportedKeys = 1000;
 constexpr qsizetype maxVersionTextLength = 200;
 
@@ -128,14 +127,6 @@ services::ReportedLease reportedLeaseFrom(const Request &request)
     return lease;
 }
 
-QStringList exceptionsAt(ObjectReader &reader, QStringView member)
-{
-    const auto providers = reader.textList(member);
-    if (providers && providers->size() > maxExceptions)
-        reader.fault(reader.pointerTo(member), u"must have at most 100 entries"_s);
-    return providers.value_or(QStringList());
-}
-
 } // namespace
 
 void addClaimRoutes(Routes &routes, const services::JobQueue &jobs,
@@ -144,8 +135,6 @@ void addClaimRoutes(Routes &routes, const services::JobQueue &jobs,
     routes.post(paths::agentClaim, agentPoll, [&](const Request &request) {
         services::ClaimFilter filter;
         readOptionalBody(request, Strictness::Lenient, [&](ObjectReader &body) {
-            filter.exceptProviders = exceptionsAt(body, u"except_providers");
-            filter.exceptPatchesOf = exceptionsAt(body, u"except_patches_of");
             filter.stores = storesFrom(body);
             filter.abilities = abilitiesFrom(body);
         });

@@ -270,8 +270,6 @@ Result<std::optional<api::Job>> JobQueue::claim(const domain::CallContext &call,
                                                          .leaseSeconds = m_limits.leaseSeconds,
                                                          .maxAttempts = m_limits.maxAttempts,
                                                          .maxIdleClaims = m_limits.maxIdleClaims,
-                                                         .exceptProviders = filter.exceptProviders,
-                                                         .exceptPatchesOf = filter.exceptPatchesOf,
                                                          .stores = filter.stores,
                                                          .abilities = filter.abilities});
                 if (!claimed)

@@ -35,10 +35,6 @@ struct Lease
 /// Which jobs an agent wants.
 struct ClaimFilter
 {
-    /// Providers whose jobs the agent does not want.
-    QStringList exceptProviders = {};
-    /// Providers whose patches the agent does not want.
-    QStringList exceptPatchesOf = {};
     /// The agent's stores. If unset, the stores from its last heartbeat are used, if there are any.
     std::optional<QJsonArray> stores = {};
     /// The abilities that the agent declares, as listed in docs/agent-protocol.md.

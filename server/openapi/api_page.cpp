@@ -170,13 +170,6 @@ void addGroup(QString &page, const QJsonObject &tag, const QJsonObject &paths)
     }
 }
 
-/// Returns whether the page lists this member. It omits members that only keep older clients
-/// working, and those that clients just send back unchanged.
-bool isForReaders(const QJsonObject &member)
-{
-    return !member.value("deprecated"_L1).toBool() && member != ignoredMember();
-}
-
 void addSchema(QString &page, const QString &name, const QJsonObject &schema)
 {
     page += u"\n### %1\n"_s.arg(name);
@@ -190,7 +183,8 @@ void addSchema(QString &page, const QString &name, const QJsonObject &schema)
         page += u"\n| field | | description |\n|---|---|---|\n"_s;
     for (auto member = properties.begin(); member != properties.end(); ++member) {
         const QJsonObject about = member.value().toObject();
-        if (!isForReaders(about))
+        // Omit the members that clients just send back unchanged.
+        if (about == ignoredMember())
             continue;
         page += u"| `%1` | %2 | %3 |\n"_s.arg(
             member.key(), required.contains(member.key()) ? u"always"_s : u"optional"_s,

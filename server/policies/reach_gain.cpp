@@ -16,8 +16,6 @@ QString enumerationInQuotes(QStringList names)
     return core::enumeration(names);
 }
 
-} // namespace
-
 QString reachGainText(const ReachGain &gain)
 {
     QString text = gain.kind;
@@ -31,6 +29,8 @@ QString reachGainText(const ReachGain &gain)
         rules.append(key + u' ' + core::quoted(value));
     return u"%1 (%2)"_s.arg(text, rules.join(u", "_s));
 }
+
+} // namespace
 
 QString reachGainSentence(const ReachGain &gain)
 {

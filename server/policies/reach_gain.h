@@ -19,14 +19,11 @@ struct ReachGain
     Scope scope = {};
     /// The grant's holders, as email addresses or `group NAME`.
     QStringList holders = {};
-    /// The default mounts that extend its reach. Empty before the upgrade.
+    /// The default mounts that extend its reach.
     QStringList mounts = {};
 };
 
-/// Returns text like `grant of the role “approver” to “ada@example.org” (environment “prod”)`.
-[[nodiscard]] QString reachGainText(const ReachGain &gain);
-/// Like reachGainText(), but returns a full sentence that also describes what the rule newly
-/// applies to.
+/// Returns a sentence that names the rule and describes what it newly applies to.
 [[nodiscard]] QString reachGainSentence(const ReachGain &gain);
 
 } // namespace sb::domain

@@ -8,14 +8,18 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// %1 selects the default mounts, where NULL matches any store or mount. %2 adds more grants. A
-/// grant for a project or environment gains nothing unless it names a mount, because it already
-/// covered their targets in every mount.
-const QString listGainsByDefaults = uR"(
-    WITH defaults (store, mount, since) AS (%1),
+/// A default mount's store is NULL if it matches any store. A grant for a project or environment
+/// gains nothing unless it names a mount, because it already covered their targets in every mount.
+const QString listGains = uR"(
+    WITH defaults (store, mount, since) AS (
+        SELECT nullif(st.name, ''), st.default_mount, st.default_mount_since FROM stores st
+        WHERE st.default_mount_since > now() - interval '30 days'
+          AND EXISTS (SELECT FROM secrets s WHERE s.provider_type = st.provider_type AND s.first_seen_at < st.default_mount_since
+                                              AND (s.store_id = st.id) IS NOT FALSE)),
     grants (holder, role_id, scope, created_at) AS (
         SELECT u.email, g.role_id, g.scope, g.granted_at FROM user_roles g JOIN users u ON u.id = g.user_id
-        WHERE g.scope <> '{}' AND NOT coalesce((to_jsonb(g) ->> 'from_group')::boolean, false) %2),
+        WHERE g.scope <> '{}' AND NOT coalesce((to_jsonb(g) ->> 'from_group')::boolean, false)
+        UNION ALL SELECT 'group ' || group_name, role_id, scope, created_at FROM group_roles),
     rules (kind, name, holder, scope, created_at) AS (
         SELECT 'policy', name, NULL, selector, created_at FROM policy_rules WHERE enabled AND jsonb_exists(selector, 'kv_mount')
         UNION ALL
@@ -36,52 +40,18 @@ const QString listGainsByDefaults = uR"(
     GROUP BY r.kind, r.name, r.scope, p.name
     ORDER BY r.kind = 'grant', r.kind, r.name, p.name, r.scope::text)"_s;
 
-const QString grantsOfGroups =
-    u"UNION ALL SELECT 'group ' || group_name, role_id, scope, created_at FROM group_roles"_s;
+} // namespace
 
-std::vector<domain::ReachGain> reachGainsFrom(const std::vector<Row> &rows)
+std::vector<domain::ReachGain> reach_gains::listRecent(Transaction &tx)
 {
     std::vector<domain::ReachGain> gains;
-    gains.reserve(rows.size());
-    for (const Row &row : rows)
+    for (const auto rows = tx.query(listGains); const Row &row : rows)
         gains.push_back({.kind = row.text("kind"_L1),
                          .name = row.text("name"_L1),
                          .scope = domain::scopeFromStored(row.jsonObject("scope"_L1)),
                          .holders = row.textList("holders"_L1),
                          .mounts = row.textList("mounts"_L1)});
     return gains;
-}
-
-} // namespace
-
-std::vector<domain::ReachGain> reach_gains::listBeforeUpgrade(Transaction &tx)
-{
-    static const QString inspectSchema = uR"(
-        SELECT to_regclass('group_roles') IS NOT NULL AS has_groups FROM pg_class c
-        WHERE c.oid = to_regclass('secrets') AND pg_has_role(c.relowner, 'USAGE') AND to_regclass('stores') IS NULL)"_s;
-    static const QString anyDefault = uR"(
-        SELECT NULL::text, NULL::text, 'infinity'::timestamptz
-        WHERE EXISTS (SELECT FROM secrets WHERE provider_type = 'vault')
-           OR EXISTS (SELECT FROM access_requests WHERE target_provider_type = 'vault'))"_s;
-    static const QString listAll = listGainsByDefaults.arg(anyDefault, grantsOfGroups);
-    static const QString listWithoutGroups = listGainsByDefaults.arg(anyDefault, QString());
-
-    const auto schema = tx.queryRow(inspectSchema);
-    if (!schema)
-        return {};
-    return reachGainsFrom(tx.query(schema->flag("has_groups"_L1) ? listAll : listWithoutGroups));
-}
-
-std::vector<domain::ReachGain> reach_gains::listRecent(Transaction &tx)
-{
-    static const QString recentDefaults = uR"(
-        SELECT nullif(st.name, ''), st.default_mount, st.default_mount_since FROM stores st
-        WHERE st.default_mount_since > now() - interval '30 days'
-          AND EXISTS (SELECT FROM secrets s WHERE s.provider_type = st.provider_type AND s.first_seen_at < st.default_mount_since
-                                              AND (s.store_id = st.id) IS NOT FALSE))"_s;
-    static const QString listAll = listGainsByDefaults.arg(recentDefaults, grantsOfGroups);
-
-    return reachGainsFrom(tx.query(listAll));
 }
 
 } // namespace sb::storage

@@ -1,6 +1,5 @@
 #include "server/requests/sweepers.h"
 
-#include "server/requests/sets/set_stop.h"
 #include "server/requests/submit/late_placement.h"
 #include "server/requests/values/database_user_removal.h"
 
@@ -27,15 +26,6 @@ void addRequestSweepers(Sweepers &sweepers, const services::RequestExpiry &expir
     sweepers.addBatches(u"values-reminded"_s, wrapInterval, [&](const auto &system, int max) {
         return expiry.remindOfValues(system, max);
     });
-}
-
-void addSetSweeper(Sweepers &sweepers, const services::UnitOfWork &unitOfWork,
-                   std::chrono::milliseconds requestInterval)
-{
-    sweepers.addBatches(u"sets-partly-ended"_s, requestInterval,
-                        [&unitOfWork](const auto &system, int max) {
-                            return services::stopPartlyEndedSets(unitOfWork, system, max);
-                        });
 }
 
 void addDatabaseUserSweeper(Sweepers &sweepers, const services::UnitOfWork &unitOfWork,

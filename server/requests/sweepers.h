@@ -13,11 +13,6 @@ void addRequestSweepers(Sweepers &sweepers, const services::RequestExpiry &expir
                         std::chrono::milliseconds requestInterval,
                         std::chrono::milliseconds wrapInterval);
 
-/// Stops the remaining members of a set of changes if an older server version has ended only one of
-/// them.
-void addSetSweeper(Sweepers &sweepers, const services::UnitOfWork &unitOfWork,
-                   std::chrono::milliseconds requestInterval);
-
 /// Assigns a store to requests that are waiting for one. Runs at the same interval as the store
 /// sweeper.
 void addPlacementSweeper(Sweepers &sweepers, const services::UnitOfWork &unitOfWork,

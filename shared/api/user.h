@@ -56,8 +56,7 @@ struct User
                          field("kind", &User::kind).readable().creatable(),
                          field("must_change_password", &User::mustChangePassword),
                          field("enabled", &User::enabled).readable().refusedToCreate().changeable(),
-                         field("second_factor", &User::hasSecondFactor).readable(),
-                         field("has_second_factor", &User::hasSecondFactor).readable().computed(),
+                         field("has_second_factor", &User::hasSecondFactor).readable(),
                          field("locked_until", &User::lockedUntil)
                              .readableIfSet()
                              .writtenAs(codec::TimeFormat::Ts)

@@ -236,7 +236,7 @@ void BrokerClient::prove(const core::SecretBytes &password, const core::SecretBy
         json.key(u"code").utf8(viewOf(code));
     json.endObject();
     send<void>({.method = "POST"_ba,
-                .path = contract::pathOf(routes::proof),
+                .path = contract::pathOf(routes::freshLogin),
                 .body = json.take(),
                 .timeout = passwordTimeout},
                context, std::move(callback), noContent);

@@ -87,9 +87,10 @@ void BrowserLogin::prove(const BrokerClient &api, const QString &code, QObject *
 {
     codec::JsonWriter json;
     json.beginObject().field(u"code", code).key(u"verifier").utf8(m_verifier).endObject();
-    api.exchange(
-        {.method = "POST"_ba, .path = contract::pathOf(routes::oidcProof), .body = json.take()},
-        context, converted(std::move(callback)));
+    api.exchange({.method = "POST"_ba,
+                  .path = contract::pathOf(routes::oidcFreshLogin),
+                  .body = json.take()},
+                 context, converted(std::move(callback)));
 }
 
 void BrowserLogin::read(QTcpSocket *socket)

@@ -208,7 +208,7 @@ core::SecretBytes SettingSource::secretInVariable(const QString &name)
     QByteArray bytes = value->toUtf8();
     core::wipe(*value);
     const core::SecretBytes given = core::SecretBytes::takeFrom(bytes);
-    return plainSecret(name, given, given.view());
+    return codec::secretIn(viewOf(given));
 }
 
 core::SecretBytes SettingSource::secretFromFile(const QString &name, const QString &path)
@@ -223,30 +223,10 @@ core::SecretBytes SettingSource::secretFromFile(const QString &name, const QStri
         addProblem(fileVariable, u"must point to a file no larger than 64 KiB"_s);
         return {};
     }
-    std::string_view earlier = content->view();
-    while (earlier.ends_with('\n') || earlier.ends_with('\r'))
-        earlier.remove_suffix(1);
-    core::SecretBytes secret = plainSecret(name, *content, earlier);
+    core::SecretBytes secret = codec::secretIn(viewOf(*content));
     if (secret.isEmpty())
         addProblem(fileVariable, u"must not point to an empty file"_s);
     return secret;
-}
-
-/// Removes the byte order mark and line breaks that Windows programs and shells add. `earlier` is
-/// the secret as older versions read it.
-core::SecretBytes SettingSource::plainSecret(const QString &name, const core::SecretBytes &given,
-                                             std::string_view earlier)
-{
-    core::SecretBytes secret = codec::secretIn(viewOf(given));
-    if (secret.view() != earlier)
-        m_earlierSecrets.insert_or_assign(name, core::SecretBytes::copyOf(earlier));
-    return secret;
-}
-
-core::SecretBytes SettingSource::earlierSecret(const QString &name) const
-{
-    const auto earlier = m_earlierSecrets.find(name);
-    return earlier == m_earlierSecrets.end() ? core::SecretBytes() : earlier->second.clone();
 }
 
 void SettingSource::addProblem(const QString &name, const QString &what)

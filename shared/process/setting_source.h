@@ -6,7 +6,6 @@
 #include "shared/process/listen_address.h"
 
 #include <chrono>
-#include <map>
 #include <optional>
 
 #include <QProcessEnvironment>
@@ -47,10 +46,6 @@ public:
     /// owner, and readable only by its owner and group. Returns an empty value if neither variable
     /// is set.
     core::SecretBytes secret(const QString &name);
-    /// Returns the secret the way versions up to 0.2.0 read it, if that differs because they kept a
-    /// byte order mark or a line break. Otherwise returns an empty value. It's needed because those
-    /// versions signed with such keys.
-    [[nodiscard]] core::SecretBytes earlierSecret(const QString &name) const;
     /// Like secret(), but ignores NAME_FILE. Use it if that variable has a different meaning.
     core::SecretBytes secretInVariable(const QString &name);
 
@@ -89,14 +84,11 @@ public:
 private:
     std::optional<QString> exactText(const QString &name);
     core::SecretBytes secretFromFile(const QString &name, const QString &path);
-    core::SecretBytes plainSecret(const QString &name, const core::SecretBytes &given,
-                                  std::string_view earlier);
 
     QProcessEnvironment m_environment;
     QSet<QString> m_known;
     /// Settings that were read through file().
     QSet<QString> m_inFiles;
-    std::map<QString, core::SecretBytes> m_earlierSecrets;
     QStringList m_problems;
     QStringList m_malformed;
     bool m_hasProblemInFile = false;

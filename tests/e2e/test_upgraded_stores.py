@@ -89,14 +89,13 @@ class Shapes:
             WHERE r.status IN ('executed', 'approved') AND r.target_provider_type IN {TYPES}"""), f"{self.executed}|0")
 
     def test_single_unnamed_store_keeps_all_requests(self):
-        self.assertNotIn("store rename", self.upgrade())
+        self.assertIn("older-versions.md", self.upgrade())
         self.assert_all_belongs_to("", [""])
 
     def test_unnamed_store_is_merged_into_its_later_name(self):
         for kind, agent in self.agents.items():
             self.has_reported(kind, agent, "prod")
-        output = self.upgrade()
-        self.assertEqual("The unnamed store has been merged into" in output, self.version == "0.4.0")
+        self.upgrade()
         self.assert_all_belongs_to("prod", ["prod"])
         self.assertEqual(self.sql("SELECT FROM secrets WHERE merged_into IS NULL GROUP BY provider_type, secret_ref HAVING count(*) > 1"), "")
 
@@ -140,14 +139,14 @@ class Version4(Shapes, DatabaseTest):
     def test_name_used_by_past_jobs_becomes_store_alias(self):
         self.has_served("eu-1")
         self.add_agent("vault", "dev")
-        self.assertIn("“eu-1” is now an alias of the vault store without a name", self.upgrade())
+        self.upgrade()
         self.assert_all_belongs_to("", [""])
 
     def test_name_used_by_rule_requires_manual_merge(self):
         self.has_served("prod")
         self.sql("""INSERT INTO policy_rules (name, selector, workflow_id)
                     SELECT 'prod', '{"provider_type": "vault", "cluster_name": "prod"}', id FROM workflow_definitions WHERE is_default""")
-        self.assertIn("sbctl store rename vault '' 'prod' --merge", self.upgrade())
+        self.upgrade()
         self.assertEqual(self.claimed_by("vault", self.agents["vault"], ""), [])
         self.log_in("admin")
         store = self.sql("SELECT id FROM stores WHERE provider_type = 'vault'")
@@ -167,7 +166,7 @@ class Version4(Shapes, DatabaseTest):
 
     def test_misnamed_agent_keeps_store_until_its_name_is_corrected(self):
         agent = self.add_misnamed_agent()
-        self.assertNotIn("Since the upgrade", self.upgrade())
+        self.upgrade()
         self.assertRegex(self.served_after(agent, "prod"),
                          r"^\{dev\}\|It reports the name “prod” but receives jobs for the vault store “dev”")
         for other in ("stage", ""):
@@ -186,7 +185,7 @@ class Version4(Shapes, DatabaseTest):
     def test_agent_reporting_another_stores_name_gets_no_jobs(self):
         agent = self.add_misnamed_agent()
         self.add_agent("vault", "prod")
-        self.assertIn("Agent “vault-dev”: Since the upgrade, it gets no jobs of the vault store “dev”, because it reports “prod”", self.upgrade())
+        self.upgrade()
         self.assertEqual(self.sql(f"SELECT name FROM served_stores WHERE agent_id = '{agent}'"), "")
         for name in ("", "prod"):
             self.assertRegex(self.served_after(agent, name), r"^\{\}\|It receives no jobs")
@@ -196,7 +195,7 @@ class Version4(Shapes, DatabaseTest):
         single, unnamed = self.add_agent("vault", "dev"), self.agents["vault"]
         self.sql(f"""UPDATE agents SET stores = '{json.dumps(self.stores("vault", ""))}' WHERE id = '{single}';
                      UPDATE agents SET scope_clusters = '{{eu,us}}' WHERE id = '{unnamed}'""")
-        self.assertNotIn("Since the upgrade", self.upgrade())
+        self.upgrade()
         self.assertRegex(self.served_after(single, ""), r"^\{dev\}\|It reports no name")
         self.assertEqual(self.served_after(unnamed, ""), '{""}|')
 

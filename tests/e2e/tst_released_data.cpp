@@ -77,8 +77,7 @@ void TestReleasedData::initTestCase()
     const Ended migrated =
         runServer({u"migrate"_s, u"--app-role"_s, u"sb_app"_s}, {{u"DATABASE_URL"_s, m_owner}});
     QVERIFY2(migrated.exitCode == 0, migrated.error.constData());
-    QVERIFY2(migrated.out.contains("“deploy@example.org”: role “developer”, environment “prod”\n"),
-             migrated.out.constData());
+    QVERIFY2(migrated.out.contains("older-versions.md"), migrated.out.constData());
     ServeProcess::Environment settings{{u"SB_GITOPS_ENABLED"_s, u"true"_s}};
     for (const QString &name : {u"SB_JWT_SECRET"_s, u"SB_WRAP_MASTER_KEY"_s})
         settings[name] = m_keys.value(name).toString();

@@ -367,24 +367,11 @@ class Chart(unittest.TestCase):
                          {"hostname": "broker.example.org", "wellKnownCACertificates": "System"})
         self.assertEqual(environment_of(objects["Deployment/sb-server"])["SB_PUBLIC_URL"], "https://broker.example.org")
 
-    def test_a_readiness_probe_uses_routez_unless_image_is_too_old(self):
-        with open(f"{CHART}/Chart.yaml", encoding="utf-8") as chart:
-            version = re.search(r"^appVersion: (.*)", chart.read(), re.MULTILINE)[1]
-        name, digest = "registry.example.org/secret-broker", "@sha256:" + 64 * "0"
-        current = ({"repository": name}, f"{name}:{version}", f"{name}:v0.4.1-2", f"{name}:{version}{digest}", f"{name}:1.0.0",
-                   f"{name}:0.9.1", f"{name}:0.10.0", f"{name}:0.30.0")
-        unknown = (name + digest, f"{name}:stable", f"{name}:20260301")
-        # These have no /routez.
-        older = (f"{name}:0.3.0", f"{name}:v0.3.0-2", f"{name}:0.3", f"{name}:0.2.0{digest}")
-        for images, chosen, path in ((current, "", "/routez"), (unknown, "", "/routez"), (older, "", "/readyz"),
-                                     ([name + digest], "/readyz", "/readyz")):
-            for image in images:
-                with self.subTest(image=image, chosen=chosen):
-                    values = changed(changed(SERVER, "image", image), "server/readinessPath", chosen)
-                    output = self.helm(values, "install", "probed", CHART, "--dry-run=client").stdout
-                    self.assertEqual(re.findall(r"path: (/r\w+z)", output), [path])
-                    self.assertEqual("checked with /readyz" in output.partition("NOTES:")[2], images is older)
-                    self.assertEqual("set server.readinessPath to /readyz" in output.partition("NOTES:")[2], images is unknown)
+    def test_a_readiness_probe_uses_routez_by_default(self):
+        for chosen, path in (("", "/routez"), ("/readyz", "/readyz")):
+            with self.subTest(chosen=chosen):
+                output = self.helm(changed(SERVER, "server/readinessPath", chosen), "install", "probed", CHART, "--dry-run=client").stdout
+                self.assertEqual(re.findall(r"path: (/r\w+z)", output), [path])
 
     def test_the_alert_rules_and_agent_port_match_scrape_config(self):
         objects = self.objects(USUAL)

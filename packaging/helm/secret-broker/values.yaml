@@ -39,8 +39,7 @@ server:
   settings: {}
   # Time in which ingress controllers and load balancers stop sending calls to a pod that ends.
   drainSeconds: 10
-  # Pods get calls while this path answers. /readyz fails with the key service. /routez does not, but needs an image of
-  # 0.4.0 or later. Empty: /routez, unless the image's tag is an older version.
+  # Pods get calls while this path responds. /readyz fails with the key service, and /routez doesn't. Empty: /routez.
   readinessPath: ""
   # Who can connect to the server, as `from` in a NetworkPolicy. Include Prometheus. Empty: everybody.
   allowFrom: []

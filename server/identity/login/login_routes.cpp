@@ -5,7 +5,7 @@
 #include "server/platform/http/session_cookie.h"
 #include "server/platform/rest/routes.h"
 #include "shared/contract/browser_routes.h"
-#include "shared/contract/fresh_login_routes.h"
+#include "shared/contract/routes.h"
 
 namespace sb::handlers {
 

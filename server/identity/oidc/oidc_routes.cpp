@@ -10,7 +10,7 @@
 #include "server/platform/rest/routes.h"
 #include "shared/codec/json_writer.h"
 #include "shared/contract/browser_routes.h"
-#include "shared/contract/fresh_login_routes.h"
+#include "shared/contract/routes.h"
 
 #include <QRegularExpression>
 #include <QUrl>

@@ -11,7 +11,7 @@ namespace {
 /// In ORDER BY, qualify a time column with its table name. The bare name would refer to the output
 /// column in this SELECT list, which is converted to a number and has no index.
 const QString selectUser = u"SELECT "_s + columnsOf<api::User>() + uR"(, password_hash
-    FROM (SELECT *, needs_new_password AS must_change_password FROM users) AS users )"_s;
+    FROM (SELECT *, needs_new_password AS must_change_password, second_factor AS has_second_factor FROM users) AS users )"_s;
 
 std::optional<UserWithPassword> userFrom(const std::optional<Row> &row)
 {

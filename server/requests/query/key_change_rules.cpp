@@ -122,8 +122,6 @@ void describeSimilar(KeyChange &change, KeyVisibility visibility)
 QString otherKeysText(const api::AccessRequest &request, const std::optional<int> &count,
                       bool isDone)
 {
-    // Released clients only show the keys if there is a summary sentence, so provide one even
-    // without a count.
     if (!count && request.isPatch())
         return isDone ? u"Other keys were not changed. "_s : u"Other keys unchanged. "_s;
     if (!count)

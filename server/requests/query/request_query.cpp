@@ -501,7 +501,6 @@ void RequestQuery::addWarnings(storage::OpenedRequest &opened, domain::KeyVisibi
     warnOfBusySecret(request, found);
     warn(request.quorum && !request.quorum->warning.isEmpty(), u"quorum_unreachable"_s);
     warn(request.accessSeconds && request.mayDecide, u"allows_repeated_reveals"_s);
-    // Add the next three as warnings, because that's the only way older clients show these facts.
     warn(!request.removedKeys.isEmpty() && request.mayDecide, u"removes_keys"_s);
     warn(request.undoesId && !request.restoresSecret && request.mayDecide, u"undoes_a_change"_s);
     warn(api::isWholeValue(request.targetProviderConfig) && request.mayDecide,

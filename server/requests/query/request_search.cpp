@@ -413,7 +413,7 @@ domain::Page<QUuid> searchRequests(Transaction &tx, const RequestViewer &viewer,
         const int share =
             filter.words.isEmpty() ? 0 : maxSearched / static_cast<int>(reaches.size());
         // Scan at least one row more than requested, to detect a next page. An inbox has no scan
-        // limit, because released clients assume that a short inbox page is the last one.
+        // limit, so that a short inbox page is always the last one.
         const int most = reach.filter.mayDecide ? std::numeric_limits<int>::max()
                                                 : std::max(share, page.limit + 1);
         found.append_range(search(tx, viewer, reach, page, most));

@@ -148,7 +148,7 @@ QString requestedAction(const api::AccessRequest &request)
     if (!request.deletesOrRestores())
         return u"to "_s + actionBeforeName(request) + u' ' + request.shownName();
     const bool showsVersion = api::factsOf(request.targetProviderType).hasReadableVersions;
-    // Keep the words `with all`: released consoles rely on them to find the secret's name.
+    // The console finds the secret's name by the words `with all` that follow it.
     return u"to %1 %2 with all its keys%3"_s.arg(
         request.deletesSecret ? u"DELETE"_s : u"restore"_s, request.shownName(),
         showsVersion ? QString(u", version "_s + request.targetVersion) : QString());

@@ -155,22 +155,4 @@ std::vector<QUuid> sets::release(Transaction &tx, const QUuid &setId)
     return memberIdsFrom(tx.query(releaseMembers, {{"set", setId}}));
 }
 
-std::vector<QUuid> sets::listPartlyEnded(Transaction &tx, int limit)
-{
-    // Once a set is released, a member can fail or expire without affecting the others.
-    static const QString listEnded = uR"(
-        SELECT ended.id
-        FROM (SELECT DISTINCT r.set_id, r.status FROM access_requests r
-              WHERE r.status IN ('pending', 'approved')
-                AND CASE WHEN r.set_id IS NOT NULL AND r.type = 'patch'
-                         THEN r.status = 'pending' OR NOT (sb_value_traces(r.id) -> 'used')::boolean END) AS stoppable
-        CROSS JOIN LATERAL (
-            SELECT m.id FROM sb_set_members(stoppable.set_id) m
-            WHERE m.status IN ('rejected', 'cancelled') OR stoppable.status = 'pending' AND m.status <> 'pending'
-            LIMIT 1) AS ended
-        LIMIT ?)"_s;
-
-    return memberIdsFrom(tx.query(listEnded, {limit}));
-}
-
 } // namespace sb::storage

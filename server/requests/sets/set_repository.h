@@ -39,10 +39,6 @@ findMany(Transaction &tx, const QSet<QUuid> &setIds, const std::optional<QUuid> 
 /// IDs, oldest first. The caller must approve each of them in the same transaction.
 [[nodiscard]] std::vector<QUuid> release(Transaction &tx, const QUuid &setId);
 
-/// Finds sets of changes in which one member has ended, but others could still be stopped. Returns
-/// the ended member of each.
-[[nodiscard]] std::vector<QUuid> listPartlyEnded(Transaction &tx, int limit);
-
 } // namespace sets
 
 } // namespace sb::storage

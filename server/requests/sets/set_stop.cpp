@@ -88,24 +88,4 @@ std::vector<AuditEvent> stopRestOfSet(Transaction &tx, const AccessRequest &ende
     return events;
 }
 
-int stopPartlyEndedSets(const UnitOfWork &unitOfWork, const domain::CallContext &system, int limit)
-{
-    const auto endedIds = unitOfWork.readOnce(
-        [&](Transaction &tx) { return storage::sets::listPartlyEnded(tx, limit); });
-    int stopped = 0;
-    for (const QUuid &id : endedIds) {
-        const auto done =
-            unitOfWork.write(system, [&](Transaction &tx) -> Result<MaybeAudited<int>> {
-                const auto ended = storage::requests::findForUpdate(tx, id);
-                if (!ended)
-                    return MaybeAudited<int>{};
-                auto events = stopRestOfSet(tx, *ended, ended->status);
-                return MaybeAudited<int>{.value = events.empty() ? 0 : 1,
-                                         .events = std::move(events)};
-            });
-        stopped += done.value_or(0);
-    }
-    return stopped;
-}
-
 } // namespace sb::services

@@ -23,8 +23,4 @@ requestToStop(storage::Transaction &tx, const domain::Caller &caller,
                                                     const domain::AccessRequest &ended,
                                                     domain::RequestStatus to);
 
-/// Stops up to `limit` sets of changes in which an older server version ended only one member.
-/// Returns the number of sets stopped.
-int stopPartlyEndedSets(const UnitOfWork &unitOfWork, const domain::CallContext &system, int limit);
-
 } // namespace sb::services

@@ -242,7 +242,7 @@ void TestSbctlIdentity::apiTokensCanBeCreatedListedAndRevoked()
     QTemporaryDir dir;
     const QString path = dir.filePath(u"token"_s);
     const SbctlRun made =
-        admin({u"token"_s, u"create"_s, u"ci@example.org"_s, u"nightly"_s, u"--days"_s, u"7"_s,
+        admin({u"token"_s, u"create"_s, u"ci@example.org"_s, u"nightly"_s, u"--valid"_s, u"7d"_s,
                u"--permission"_s, u"audit.read"_s, u"--token-file"_s, path, u"-o"_s, u"json"_s});
     QVERIFY2(made.exitCode == 0, made.error.constData());
     QFile file(path);
@@ -319,7 +319,9 @@ void TestSbctlIdentity::sessionsCanBeListedAndEnded()
     const auto run = [&](const QStringList &words) {
         return m_fixture->run(u"developer"_s, words);
     };
-    const auto list = [&] { return run({u"sessions"_s, u"-o"_s, u"json"_s}).json().toArray(); };
+    const auto list = [&] {
+        return run({u"session"_s, u"list"_s, u"-o"_s, u"json"_s}).json().toArray();
+    };
     QCOMPARE(run({u"session"_s, u"end"_s, u"--others"_s}).exitCode, 0);
     const QJsonArray own = list();
     QCOMPARE(own.size(), 1);
@@ -329,7 +331,8 @@ void TestSbctlIdentity::sessionsCanBeListedAndEnded()
     const QString id = own[0][u"id"].toString();
     QCOMPARE(run({u"session"_s, u"end"_s}).exitCode, 2);
     QCOMPARE(run({u"session"_s, u"end"_s, id, u"--others"_s}).exitCode, 2);
-    QVERIFY(admin({u"sessions"_s, u"developer@secret-broker.dev"_s}).out.contains(id.toLatin1()));
+    QVERIFY(admin({u"session"_s, u"list"_s, u"developer@secret-broker.dev"_s})
+                .out.contains(id.toLatin1()));
     const SbctlRun ended = admin({u"session"_s, u"end"_s, id.first(8), u"--user"_s,
                                   u"developer@secret-broker.dev"_s, u"-o"_s, u"json"_s});
     QVERIFY2(ended.exitCode == 0, ended.error.constData());
@@ -375,7 +378,7 @@ void TestSbctlIdentity::invalidArgumentsExitWithUsageError()
     for (const QStringList &words :
          {QStringList{u"grant"_s, u"add"_s, u"me"_s, u"admin"_s, u"--scope"_s, u"dev"_s},
           QStringList{u"grant"_s, u"remove"_s, u"x"_s},
-          QStringList{u"token"_s, u"create"_s, u"me"_s, u"x"_s, u"--days"_s, u"366"_s},
+          QStringList{u"token"_s, u"create"_s, u"me"_s, u"x"_s, u"--valid"_s, u"366d"_s},
           // Secrets are not accepted as arguments.
           QStringList{u"user"_s, u"set-password"_s, u"me"_s, u"a new password"_s}})
         QCOMPARE(admin(words).exitCode, 2);

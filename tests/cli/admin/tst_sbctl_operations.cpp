@@ -155,18 +155,16 @@ void TestSbctlOperations::kmsRewrapReportsUndecryptableValues()
 void TestSbctlOperations::agentRotateIssuesNewSecret()
 {
     const SbctlRun minted =
-        m_fixture->run(u"admin"_s, {u"agent"_s, u"mint"_s, u"turning"_s, u"-o"_s, u"json"_s});
+        m_fixture->run(u"admin"_s, {u"agent"_s, u"create"_s, u"turning"_s, u"-o"_s, u"json"_s});
     QCOMPARE(minted.exitCode, 0);
     const SbctlRun agents = m_fixture->run(u"admin"_s, {u"agent"_s, u"list"_s, u"-o"_s, u"json"_s});
     const QString id = agents.json().toArray().last()[u"id"].toString();
-    const SbctlRun rotated =
-        m_fixture->run(u"admin"_s, {u"agent"_s, u"rotate"_s, id, u"--grace-seconds"_s, u"60"_s,
-                                    u"-o"_s, u"json"_s});
+    const SbctlRun rotated = m_fixture->run(
+        u"admin"_s, {u"agent"_s, u"rotate"_s, id, u"--grace"_s, u"60"_s, u"-o"_s, u"json"_s});
     QCOMPARE(rotated.exitCode, 0);
     QCOMPARE(rotated.json().toObject().value("agent_secret"_L1).toString().size(), 43);
     QCOMPARE(
-        m_fixture->run(u"admin"_s, {u"agent"_s, u"rotate"_s, id, u"--grace-seconds"_s, u"soon"_s})
-            .exitCode,
+        m_fixture->run(u"admin"_s, {u"agent"_s, u"rotate"_s, id, u"--grace"_s, u"soon"_s}).exitCode,
         2);
     // The identity file can be copied to the agent's machine unchanged.
     const QTemporaryDir folder;

@@ -27,7 +27,7 @@ private Q_SLOTS:
     }
 
     /// An Invocation has these options as `--store` and `--reason`, whatever was typed.
-    void formerOptionNamesAppearOnlyInCommandTable()
+    void optionAliasesAppearOnlyInCommandTable()
     {
         QStringList naming;
         QDirIterator files(qEnvironmentVariable("SB_SOURCE_DIR") + u"/cli"_s,

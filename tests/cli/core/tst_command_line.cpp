@@ -61,7 +61,6 @@ private Q_SLOTS:
     void invalidCommandLineGetsHelpfulError_data();
     void invalidCommandLineGetsHelpfulError();
     void optionsAreParsedInAnyPositionAndForm();
-    void formerCommandAndOptionNamesStillWork();
     void clusterAndJustificationAreAliasesForStoreAndReason();
     void suggestsClosestNameForTypo();
     void helpIsGroupedByCommand();
@@ -202,26 +201,6 @@ void TestCommandLine::optionsAreParsedInAnyPositionAndForm()
         QCOMPARE(parsed->invocation.value(u"--limit"_s), u"5"_s);
         QCOMPARE(parsed->invocation.value(u"-o"_s), u"json"_s);
     }
-}
-
-void TestCommandLine::formerCommandAndOptionNamesStillWork()
-{
-    const auto parsed = [](const char *line) {
-        return cli::parseArguments(QProcess::splitCommand(QString::fromLatin1(line))).value();
-    };
-    const cli::Parsed sessions = parsed("sessions ada@example.org --limit 5");
-    QCOMPARE(sessions.command->words, (QStringList{u"session"_s, u"list"_s}));
-    QCOMPARE(sessions.invocation.positionals.value(u"user"_s), u"ada@example.org"_s);
-    const cli::Parsed enroll = parsed("agent enroll edge --token-file t");
-    QCOMPARE(enroll.command->words, (QStringList{u"agent"_s, u"create"_s}));
-    QVERIFY(enroll.invocation.has(u"--token"_s) && enroll.invocation.has(u"--token-file"_s));
-    QVERIFY(!parsed("agent mint edge").invocation.has(u"--token"_s));
-    QCOMPARE(parsed("token create me x --days 30").invocation.value(u"--valid"_s), u"30d"_s);
-    QCOMPARE(parsed("token create me x --days=2w").invocation.value(u"--valid"_s), u"2w"_s);
-    QCOMPARE(errorOf(u"token create me x --days 3 --valid 3d"_s),
-             u"--valid can only be specified once."_s);
-    for (const cli::FormerCommand &former : cli::formerCommands())
-        QVERIFY(!cli::fullHelpText().contains(u"\n  "_s + former.words.join(u' ') + u' '));
 }
 
 void TestCommandLine::clusterAndJustificationAreAliasesForStoreAndReason()

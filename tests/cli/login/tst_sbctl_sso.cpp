@@ -161,7 +161,7 @@ private Q_SLOTS:
         // Nobody can use the login of the first test any more.
         QProcess sessions;
         sessions.setProcessEnvironment(environment());
-        sessions.start(programPath(u"sbctl"_s), {u"sessions"_s, u"-o"_s, u"json"_s});
+        sessions.start(programPath(u"sbctl"_s), {u"session"_s, u"list"_s, u"-o"_s, u"json"_s});
         QVERIFY(sessions.waitForFinished(deadlineMs));
         const QByteArray list = sessions.readAllStandardOutput();
         QVERIFY2(list.count("\"created_at\"") == 1, list.constData());

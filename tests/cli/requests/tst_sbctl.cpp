@@ -335,12 +335,12 @@ void TestSbctl::agentsCanBeCreatedListedAndRevoked()
     QTemporaryDir dir;
     const QString identity = dir.filePath(u"identity.json"_s);
     const SbctlRun minted =
-        m_fixture->run(u"admin"_s, {u"agent"_s, u"mint"_s, u"edge"_s, u"--provider"_s, u"vault"_s,
+        m_fixture->run(u"admin"_s, {u"agent"_s, u"create"_s, u"edge"_s, u"--provider"_s, u"vault"_s,
                                     u"--identity-file"_s, identity, u"-o"_s, u"json"_s});
     QVERIFY2(minted.exitCode == 0, minted.error.constData());
     QCOMPARE(minted.error, QByteArray());
     const SbctlRun mistyped = m_fixture->run(
-        u"admin"_s, {u"agent"_s, u"mint"_s, u"typo"_s, u"--provider"_s, u"vualt"_s, u"--yes"_s});
+        u"admin"_s, {u"agent"_s, u"create"_s, u"typo"_s, u"--provider"_s, u"vualt"_s, u"--yes"_s});
     QCOMPARE(mistyped.exitCode, 0);
     QVERIFY2(mistyped.error.contains("Did you mean “vault”?"), mistyped.error.constData());
     const QString id = idFrom(minted);
@@ -355,7 +355,7 @@ void TestSbctl::agentsCanBeCreatedListedAndRevoked()
     // A failed call must not change the existing file.
     QCOMPARE(m_fixture
                  ->run(u"developer"_s,
-                       {u"agent"_s, u"mint"_s, u"edge-2"_s, u"--identity-file"_s, identity})
+                       {u"agent"_s, u"create"_s, u"edge-2"_s, u"--identity-file"_s, identity})
                  .exitCode,
              4);
     QCOMPARE(QFile(identity).size(), file.size());

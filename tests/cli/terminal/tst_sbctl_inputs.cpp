@@ -524,25 +524,25 @@ private Q_SLOTS:
         }
     }
 
-    void formerCommandAndOptionNamesSendSameRequests_data()
+    void agentAndTokenOptionsReachTheServer_data()
     {
         QTest::addColumn<QString>("line");
         QTest::addColumn<QByteArray>("target");
         QTest::addColumn<QByteArray>("body");
         const QByteArray agent = "/api/v1/agents/00000000-0000-4000-8000-00000000000a/rotate";
         const QByteArray tokens = "/api/v1/users/00000000-0000-4000-8000-00000000000a/tokens";
-        QTest::newRow("mint") << u"agent mint x --provider file"_s << "/api/v1/agents"_ba
-                              << R"("providers":["file"])"_ba;
-        QTest::newRow("enroll") << u"agent enroll x --valid 2h"_s << "/api/v1/agents/enrollments"_ba
-                                << R"("valid_seconds":7200)"_ba;
-        QTest::newRow("grace")
-            << u"agent rotate 00000000-0000-4000-8000-00000000000a --grace-seconds 60"_s << agent
-            << R"("grace_seconds":60)"_ba;
-        QTest::newRow("days") << u"token create 00000000-0000-4000-8000-00000000000a x --days 2"_s
+        QTest::newRow("provider") << u"agent create x --provider file"_s << "/api/v1/agents"_ba
+                                  << R"("providers":["file"])"_ba;
+        QTest::newRow("token") << u"agent create x --token --valid 2h"_s
+                               << "/api/v1/agents/enrollments"_ba
+                               << R"("valid_seconds":7200)"_ba;
+        QTest::newRow("grace") << u"agent rotate 00000000-0000-4000-8000-00000000000a --grace 60"_s
+                               << agent << R"("grace_seconds":60)"_ba;
+        QTest::newRow("days") << u"token create 00000000-0000-4000-8000-00000000000a x --valid 2d"_s
                               << tokens << R"("expires_in_seconds":172800)"_ba;
     }
 
-    void formerCommandAndOptionNamesSendSameRequests()
+    void agentAndTokenOptionsReachTheServer()
     {
         QFETCH(QString, line);
         QFETCH(QByteArray, target);

@@ -5,7 +5,6 @@
 #include "console/requests/inbox_page.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/detail_reader.h"
-#include "tests/console/support/painted_texts.h"
 #include "tests/console/support/proxied_fixture.h"
 #include "tests/console/support/seeded_data.h"
 #include "tests/console/support/settle.h"
@@ -147,35 +146,14 @@ private Q_SLOTS:
         }
     }
 
-    void oldPageIdsRedirectToNewPages()
+    void allRequestsCommandOpensInboxWithoutFilters()
     {
         ConsoleFixture fixture;
-        const test::SeededData data = test::seed(fixture.broker);
-        fixture.signIn(u"ann"_s);
-        console::MainWindow &window = fixture.window();
-        const auto *sidebar = ConsoleFixture::child<QListWidget>(&window, u"navigation"_s);
-        const std::vector<QStringList> formers{{u"dashboard"_s, u"Dashboard"_s, u"Overview"_s},
-                                               {u"start"_s, u"Get started"_s, u"Overview"_s},
-                                               {u"workflows"_s, u"Workflows"_s, u"Rules"_s},
-                                               {u"agents"_s, u"Agents"_s, u"Stores"_s},
-                                               {u"assignments"_s, u"Grants"_s, u"People"_s},
-                                               {u"group-roles"_s, u"Group roles"_s, u"People"_s},
-                                               {u"requests"_s, u"All requests"_s, u"Inbox"_s}};
-        for (const QStringList &former : formers) {
-            window.showPage(u"audit"_s);
-            window.showPage(former[0]);
-            QCOMPARE(sidebar->currentItem()->text(), former[2]);
-            window.showPage(u"audit"_s);
-            openResult(fixture, former[1], u"Go: "_s + former[1]);
-            QTRY_COMPARE(sidebar->currentItem()->text(), former[2]);
-        }
-        QCOMPARE(qobject_cast<console::InboxPage *>(window.currentPage())->view(),
+        fixture.signIn(u"admin"_s);
+        openResult(fixture, u"All requests"_s, u"Go: All requests"_s);
+        QTRY_VERIFY(qobject_cast<console::InboxPage *>(fixture.window().currentPage()));
+        QCOMPARE(qobject_cast<console::InboxPage *>(fixture.window().currentPage())->view(),
                  console::InboxPage::View::All);
-        window.showPage(u"secret"_s, data.secret);
-        QCOMPARE(sidebar->currentItem()->text(), u"Secrets"_s);
-        QTRY_VERIFY(std::ranges::any_of(
-            test::textsPaintedBy(*window.currentPage()),
-            [](const test::PaintedText &each) { return each.text.contains(u"shop/payment"_s); }));
     }
 
     void pageIsCreatedOnFirstOpen()

@@ -119,7 +119,7 @@ private Q_SLOTS:
         fixture.signIn(u"admin"_s);
         fixture.proxy.spoil("GET /api/v1/auth/methods",
                             {.body = R"({"password":true,"identity_provider":"Corp"})"});
-        auto *page = fixture.page<console::ObjectPage>(u"group-roles"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"roles"_s);
         test::chooseRow(page, u"decides requests"_s);
         test::press(page, u"grantGroupRole"_s);
         const QPointer<console::FormDialog> dialog = fixture.dialog<console::FormDialog>();

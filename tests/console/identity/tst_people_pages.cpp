@@ -455,7 +455,7 @@ private Q_SLOTS:
     {
         ConsoleFixture fixture;
         fixture.signIn(u"developer"_s);
-        for (const QString &id : {u"roles"_s, u"assignments"_s, u"users"_s})
+        for (const QString &id : {u"roles"_s, u"users"_s})
             QVERIFY(!fixture.window().page(id));
     }
 };

@@ -192,11 +192,11 @@ private Q_SLOTS:
         fixture.broker.sql("UPDATE users SET display_name = '<i>y</i>' WHERE email LIKE 'lea@%'");
         const QString leaId = fixture.broker.value("SELECT id FROM users WHERE email LIKE 'lea@%'");
         fixture.signIn(u"admin"_s);
-        TablePage *page = openRow(fixture, u"assignments"_s, u"<b>x"_s);
+        TablePage *page = openRow(fixture, u"roles"_s, u"<b>x"_s);
         QTRY_VERIFY(sectionIn(page, u"holders"_s).contains(u"<i>y</i>"));
         fixture.session().signOut();
         fixture.signIn(u"gina"_s);
-        page = openRow(fixture, u"assignments"_s, u"<b>x"_s);
+        page = openRow(fixture, u"roles"_s, u"<b>x"_s);
         VERIFY_HAS(test::selectedRowIn(page), u"<b>x</b>"_s);
         VERIFY_HAS(test::detailTextIn(page), u"<b>x</b>"_s);
         press(page, u"setGrantEnd"_s, leaId);

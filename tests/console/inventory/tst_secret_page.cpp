@@ -62,7 +62,7 @@ console::TablePage *shownPage(ConsoleFixture &fixture)
 /// Links of earlier versions name a page `secret`.
 console::TablePage *openSecret(ConsoleFixture &fixture, const QString &argument)
 {
-    fixture.window().showPage(u"secret"_s, argument);
+    fixture.window().showPage(u"secrets"_s, argument);
     test::settle(fixture.session());
     return shownPage(fixture);
 }

@@ -176,7 +176,7 @@ private Q_SLOTS:
         QVERIFY(detailContains(page, u"Can serve Vault in eu-1"_s) && !offers(page, u"addAgent"_s));
         QVERIFY(test::stepsIn(form).contains(u"SB_VAULT_KV_MOUNT=kv"_s));
         // A link to an agent leads to its store.
-        fixture.window().showPage(u"agents"_s, vault.agentId());
+        fixture.window().showPage(u"stores"_s, vault.agentId());
         QTRY_VERIFY(test::selectedRowIn(page).startsWith(u"eu-1"_s));
         QVERIFY(test::sectionIn(page, u"agents"_s).contains(u"online, Replace secret…, Revoke…"_s));
         QVERIFY(!detailContains(page, vault.agentId()));

@@ -272,7 +272,7 @@ private Q_SLOTS:
     {
         Fixture fixture;
         fixture.signIn(u"admin"_s);
-        clickOn(fixture.page<console::ObjectPage>(u"agents"_s), u"connectStore"_s);
+        clickOn(fixture.page<console::ObjectPage>(u"stores"_s), u"connectStore"_s);
         auto *dialog = fixture.dialog<console::CreateAgentDialog>();
         test::typeInto(dialog, u"name"_s, u"eu"_s);
         test::chooseStoreType(dialog);
@@ -430,7 +430,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("button");
         QTest::addColumn<QString>("field");
         QTest::addColumn<QByteArray>("path");
-        QTest::newRow("agent") << u"agents"_s << u"connectStore"_s << u"name"_s
+        QTest::newRow("agent") << u"stores"_s << u"connectStore"_s << u"name"_s
                                << "POST /api/v1/agents"_ba;
         QTest::newRow("account") << u"users"_s << u"newUser"_s << u"email"_s
                                  << "POST /api/v1/users"_ba;

@@ -49,7 +49,8 @@ SoftSecurityKey addSecurityKey(BrokerFixture &broker, const QString &name, const
     const QString challenge =
         begun.object().value("url"_L1).toString().section(u'#', 1).section(u'/', 0, 0);
     SoftSecurityKey key(site.toEncoded(), site.host().toLatin1());
-    accepted(broker.post(u"/api/v1/auth/security-key"_s, {}, key.added(challenge.toLatin1())));
+    accepted(broker.post(u"/api/v1/auth/second-factor/security-keys/confirm"_s, {},
+                         key.added(challenge.toLatin1())));
     return key;
 }
 
@@ -58,7 +59,8 @@ QByteArray codeOf(BrokerFixture &broker, const SoftSecurityKey &key)
     static const QRegularExpression challenge(u"data-challenge=\"([A-Za-z0-9_-]+)\""_s);
     const Reply page = accepted(broker.get(u"/security-key"_s, {}));
     const QByteArray asked = challenge.match(QString::fromUtf8(page.body)).captured(1).toLatin1();
-    return accepted(broker.post(u"/api/v1/auth/security-key/login"_s, {}, key.signedFor(asked)))
+    return accepted(broker.post(u"/api/v1/auth/second-factor/security-keys/code"_s, {},
+                                key.signedFor(asked)))
         .object()
         .value("code"_L1)
         .toString()

@@ -359,7 +359,6 @@ private Q_SLOTS:
             QVERIFY(readOne(name, writeFile(dir, content)).problems.value(0).startsWith(name));
     }
 
-    /// Older versions take the mark for a part of the secret, and sign with it.
     void aByteOrderMarkIsNotPartOfASecret()
     {
         const QTemporaryDir dir;
@@ -368,11 +367,9 @@ private Q_SLOTS:
         const QString path = writeFile(dir, mark + key + "\r\n");
         const EnvironmentReading logins = readOne(u"SB_JWT_SECRET_FILE"_s, path);
         QCOMPARE(logins.problems, QStringList());
-        QCOMPARE(viewOf(logins.config.jwtSecret), mark + key);
-        QCOMPARE(viewOf(logins.config.jwtSecretPrevious), key);
+        QCOMPARE(viewOf(logins.config.jwtSecret), key);
         const EnvironmentReading hooks = readOne(u"SB_WEBHOOK_SECRET_FILE"_s, path);
         QCOMPARE(viewOf(hooks.config.notifications.webhookSecret), key);
-        QCOMPARE(viewOf(hooks.config.notifications.previousWebhookSecret), mark + key);
     }
 
     /// A shell that reads a file from Windows adds carriage returns.
@@ -382,8 +379,7 @@ private Q_SLOTS:
         QCOMPARE(readOne(u"DATABASE_URL"_s, u"postgresql:///a\r"_s).config.databaseUrl,
                  u"postgresql:///a"_s);
         const EnvironmentReading logins = readOne(u"SB_JWT_SECRET"_s, QString(40, u'!') + u'\r');
-        QCOMPARE(viewOf(logins.config.jwtSecret), QByteArray(40, '!') + '\r');
-        QCOMPARE(viewOf(logins.config.jwtSecretPrevious), QByteArray(40, '!'));
+        QCOMPARE(viewOf(logins.config.jwtSecret), QByteArray(40, '!'));
     }
 
     void keywordValuesAreCaseInsensitive()

@@ -52,7 +52,7 @@ class TestAgentSideRoutes : public QObject
 
 private Q_SLOTS:
     void releaseRequiresCurrentClaimAndRequeuesJob();
-    void releasedJobShowsStoreErrorAndClaimsCanExcludeProviders();
+    void releasedJobShowsStoreErrorAndPausedStoreGetsNoJob();
     void completeRequiresCurrentClaimAndValidStatus();
     void renewingUnknownJobReturns404();
     void recordingWriteRequiresClaimAndRejectsDeletedSecret();
@@ -90,7 +90,7 @@ void TestAgentSideRoutes::releaseRequiresCurrentClaimAndRequeuesJob()
     QCOMPARE(claimed(fixture, other).path, held.path);
 }
 
-void TestAgentSideRoutes::releasedJobShowsStoreErrorAndClaimsCanExcludeProviders()
+void TestAgentSideRoutes::releasedJobShowsStoreErrorAndPausedStoreGetsNoJob()
 {
     BrokerFixture fixture;
     const auto agent = fixture.mintAgent();
@@ -107,13 +107,14 @@ void TestAgentSideRoutes::releasedJobShowsStoreErrorAndClaimsCanExcludeProviders
     // Users see why the job waits.
     const Reply job = fixture.get(u"/api/v1"_s + held.path, u"admin"_s);
     QCOMPARE(job.object().value("note"_L1).toString(), u"it is sealed"_s);
-    const QByteArray leftOut = R"({"except_providers":["other",")" + provider + "\"]}";
-    QCOMPARE(fixture.asAgent(agent, "POST", u"/jobs/claim"_s, leftOut).status, 204);
-    const QByteArray noPatches = R"({"except_patches_of":[")" + provider + "\"]}";
-    QCOMPARE(fixture.asAgent(agent, "POST", u"/jobs/claim"_s, noPatches).status, 204);
-    QCOMPARE(fixture.asAgent(agent, "POST", u"/jobs/claim"_s, R"({"except_providers":["other"]})")
-                 .status,
-             200);
+    const auto claimWith = [&](const QByteArray &members) {
+        const QByteArray body =
+            R"({"stores":[{"provider_type":")" + provider + '"' + members + "}]}";
+        return fixture.asAgent(agent, "POST", u"/jobs/claim"_s, body).status;
+    };
+    QCOMPARE(claimWith(R"(,"paused":"all")"), 204);
+    QCOMPARE(claimWith(R"(,"paused":"patches")"), 204);
+    QCOMPARE(claimWith({}), 200);
 }
 
 void TestAgentSideRoutes::completeRequiresCurrentClaimAndValidStatus()

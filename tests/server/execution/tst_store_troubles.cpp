@@ -82,42 +82,6 @@ private Q_SLOTS:
         QVERIFY(fixture.claim(second).id.isNull());
     }
 
-    void claimSkipsExcludedProviders_data()
-    {
-        QTest::addColumn<QStringList>("exceptProviders");
-        QTest::addColumn<QStringList>("exceptPatchesOf");
-        QTest::addColumn<int>("jobs");
-        const QStringList none;
-        QTest::newRow("none") << none << none << 3;
-        QTest::newRow("another") << QStringList{u"k8s"_s} << QStringList{u"k8s"_s} << 3;
-        QTest::newRow("that of the requests") << QStringList{u"k8s"_s, u"file"_s} << none << 1;
-        QTest::newRow("its patches") << none << QStringList{u"k8s"_s, u"file"_s} << 2;
-        QTest::newRow("patches where there are none") << none << QStringList{u"vault"_s} << 3;
-        // The agent_scope of this job names no provider, but its payload does.
-        QTest::newRow("that of a discovery") << QStringList{u"vault"_s} << none << 2;
-        QTest::newRow("all") << QStringList{u"file"_s, u"vault"_s} << none << 0;
-    }
-
-    void claimSkipsExcludedProviders()
-    {
-        QFETCH(QStringList, exceptProviders);
-        QFETCH(QStringList, exceptPatchesOf);
-        QFETCH(int, jobs);
-        JobFixture fixture;
-        const QUuid agent = fixture.mint();
-        fixture.approvedRead();
-        fixture.approvedPatch();
-        QVERIFY(fixture.board.enqueue(JobFixture::asSystem(),
-                                      {.payload = {{u"target_provider_type"_s, u"vault"_s}}}));
-        fixture.sql("UPDATE sync_jobs SET scope_provider = 'file' WHERE request_id IS NOT NULL");
-        int claimed = 0;
-        while (
-            *fixture.queue.claim(JobFixture::asAgent(agent), {.exceptProviders = exceptProviders,
-                                                              .exceptPatchesOf = exceptPatchesOf}))
-            ++claimed;
-        QCOMPARE(claimed, jobs);
-    }
-
     void completionNoteIsStoredAndAudited()
     {
         JobFixture fixture;

@@ -1,4 +1,4 @@
-// `sb-server migrate` and the lint name what gains reach by the default mount of a store.
+// What `sb-server migrate` says to check, and what the lint says about a store's default mount.
 #include "server/platform/database/embedded_migrations.h"
 #include "server/platform/database/migrator.h"
 #include "tests/support/broker/broker_fixture.h"
@@ -32,10 +32,6 @@ const QByteArray rules = R"(
                  ('ada', '{"kv_mount": "kv"}'), ('ada', '{"cluster_name": "us"}'),
                  ('ada', '{}'), ('ada', '{"provider_type": "file"}'), ('ada', '{"environment": "live"}')) AS given (name, scope)
     JOIN users u ON u.email = given.name || '@example.org' JOIN roles r ON r.name = 'developer';)";
-
-const QByteArray ofGroup = R"(
-    INSERT INTO group_roles (group_name, role_id, scope)
-    SELECT 'leads', id, '{"kv_mount": "kv"}' FROM roles WHERE name = 'developer';)";
 
 const QByteArray vaultInUse =
     "INSERT INTO secrets (cluster_name, provider_type, secret_ref) VALUES ('eu', 'vault', 'db');";
@@ -89,8 +85,8 @@ class TestReachGains : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void migrateListsRulesAndGrantsThatMayNowCoverMoreSecrets_data();
-    void migrateListsRulesAndGrantsThatMayNowCoverMoreSecrets();
+    void migrateSaysWhatToCheck_data();
+    void migrateSaysWhatToCheck();
     void lintListsRulesAndGrantsWidenedByDefaultMount();
     void lintHasNoNotesForNewStoresOrNewRules_data();
     void lintHasNoNotesForNewStoresOrNewRules();
@@ -98,48 +94,35 @@ private Q_SLOTS:
     void lintReportsMonitoringGaps();
 };
 
-void TestReachGains::migrateListsRulesAndGrantsThatMayNowCoverMoreSecrets_data()
+void TestReachGains::migrateSaysWhatToCheck_data()
 {
     QTest::addColumn<int>("known");
-    QTest::addColumn<bool>("hasVault");
+    QTest::addColumn<bool>("pointsToManual");
     QTest::newRow("0.1.0") << 25 << true;
-    QTest::newRow("0.2.0") << 49 << true;
-    QTest::newRow("0.3.0") << 71 << true;
-    QTest::newRow("without Vault") << 71 << false;
+    QTest::newRow("0.5.0") << 116 << true;
+    QTest::newRow("after 0.5.0") << 117 << false;
 }
 
-void TestReachGains::migrateListsRulesAndGrantsThatMayNowCoverMoreSecrets()
+void TestReachGains::migrateSaysWhatToCheck()
 {
     QFETCH(const int, known);
-    QFETCH(const bool, hasVault);
+    QFETCH(const bool, pointsToManual);
     const QString url = PostgresFixture::ownerUrl(PostgresFixture::instance().freshDatabase());
     test::runSql(url, "SET client_min_messages = warning; DROP SCHEMA public CASCADE; "
                       "CREATE SCHEMA public");
     const storage::Database database({.url = url});
     const std::vector<storage::Migration> all = storage::embeddedMigrations();
     storage::Migrator(database, {all.begin(), all.begin() + known}).apply();
-    const bool hasGroups = known > 25;
-    test::runSql(url, rules + (hasGroups ? ofGroup : "") + (hasVault ? vaultInUse : ""));
+    test::runSql(url, rules);
 
     const test::Ended ended = test::runServer({u"migrate"_s}, {{u"DATABASE_URL"_s, url}});
     QVERIFY2(ended.exitCode == 0, ended.error.constData());
-    const QString named = QString::fromUtf8(ended.out)
-                              .section(u"to see which ones do):\n"_s, 1)
-                              .section(u"Applied"_s, 0, 0);
-    const QString expected =
-        u"  policy “kv” (kv_mount “kv”)\n"
-        "  policy “team” (kv_mount “team”)\n"
-        "  target of the environment “shop/live” (kv_mount “kv”, secret_ref_prefix “live/”)\n"
-        "  grant of the role “developer” to “ada@example.org” (cluster_name “us”)\n"
-        "  grant of the role “developer” to “ada@example.org”%1 (kv_mount “kv”)\n"
-        "  grant of the role “developer” to “ada@example.org” and “bob@example.org” "
-        "(secret_ref_prefix “web/”)\n"_s.arg(hasGroups ? u" and “group leads”"_s : QString());
-    QCOMPARE(named, hasVault ? expected : QString());
+    QCOMPARE(ended.out.contains("older-versions.md"), pointsToManual);
     QVERIFY2(ended.out.contains("The environment “shop/dev” has no targets") &&
                  !ended.out.contains("“shop/live” has no targets"),
              ended.out.constData());
     QVERIFY(!test::runServer({u"migrate"_s}, {{u"DATABASE_URL"_s, url}})
-                 .out.contains("may cover more"));
+                 .out.contains("older-versions.md"));
 }
 
 void TestReachGains::lintListsRulesAndGrantsWidenedByDefaultMount()

@@ -3,7 +3,6 @@
 #include "server/openapi/api_description.h"
 #include "server/openapi/operation_errors.h"
 #include "server/platform/http/target.h"
-#include "shared/contract/former_routes.h"
 #include "tests/support/broker/seen_responses.h"
 
 #include <map>
@@ -147,21 +146,11 @@ QString successFault(const openapi::Operation &operation, const QString &schema,
     return isHead ? QString() : bodyFault(reply.body, schema);
 }
 
-/// The description has only the current paths.
-QByteArray currentPath(const QByteArray &path)
-{
-    for (const auto &[now, former] : contract::routes::formerPaths) {
-        if (path == former)
-            return now;
-    }
-    return path;
-}
-
 } // namespace
 
 QString ResponseCheck::errorTextOf(const Call &call, const Reply &reply) const
 {
-    const auto target = http::parseTarget(currentPath(call.path.toLatin1()));
+    const auto target = http::parseTarget(call.path.toLatin1());
     const bool isHead = call.method == "HEAD";
     // An error answer to HEAD has no body and therefore no error code.
     if (reply.status == 0 || !target || (isHead && reply.status >= 400))

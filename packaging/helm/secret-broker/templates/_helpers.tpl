@@ -36,12 +36,6 @@ app.kubernetes.io/component: {{ index . 1 }}
 {{- $name }}
 {{- end }}
 
-{{/* Images before 0.4.0 have no /routez. */}}
-{{- define "secret-broker.readinessPath" -}}
-{{- $isOlder := include "secret-broker.image" . | regexMatch ":v?0\\.[0-3]([-._@]|$)" }}
-{{- .Values.server.readinessPath | default (ternary "/readyz" "/routez" $isOlder) }}
-{{- end }}
-
 {{- define "secret-broker.accountName" -}}
 {{ (index (index . 0).Values (index . 1)).serviceAccount | default dict | dig "name" "" | default (include "secret-broker.name" .) }}
 {{- end }}

@@ -66,7 +66,7 @@ spec:
             timeoutSeconds: 10
           readinessProbe:
             httpGet:
-              path: {{ include "secret-broker.readinessPath" . }}
+              path: {{ .Values.server.readinessPath | default "/routez" }}
               port: api
               scheme: {{ upper $scheme }}
             periodSeconds: 3

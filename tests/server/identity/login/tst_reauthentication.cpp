@@ -131,8 +131,7 @@ void TestReauthentication::workflowCanRequireFreshLoginForReveals()
         u"/api/v1/requests/"_s + id + u"/wraps/"_s + stored.object().value("wrap_id"_L1).toString();
     QVERIFY(asksForProof(fixture.get(wrap, u"developer"_s)));
     QVERIFY(asksForProof(fixture.post(wrap + u"/consume"_s, u"developer"_s)));
-    // Clients of earlier versions use this path.
-    QCOMPARE(fixture.post(u"/api/v1/auth/proof"_s, u"developer"_s, proofBody()).status, 204);
+    QCOMPARE(fixture.post(proofPath, u"developer"_s, proofBody()).status, 204);
     const Reply revealed = fixture.post(wrap + u"/consume"_s, u"developer"_s);
     QCOMPARE(revealed.status, 200);
     QVERIFY(revealed.body.contains("c2VjcmV0"));
@@ -246,7 +245,7 @@ void TestReauthentication::concurrentReauthenticationsAllSucceed()
 {
     BrokerFixture fixture;
     const test::Call proof{.method = "POST",
-                           .path = u"/api/v1/auth/proof"_s,
+                           .path = proofPath,
                            .body = R"({"password":")" + BrokerFixture::password + "\"}",
                            .headers = test::bearer(fixture.tokenOf(u"developer"_s))};
     for (const Reply &reply : fixture.http->sendAll(std::vector<test::Call>(6, proof)))

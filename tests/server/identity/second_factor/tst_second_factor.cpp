@@ -565,8 +565,6 @@ void TestSecondFactor::administratorsCanResetSecondFactor()
     const auto isShown = [&] {
         const QJsonObject user =
             fixture.get(path.chopped(QStringView(u"/second-factor").size()), u"admin"_s).object();
-        // Programs of earlier versions read the older name.
-        [&] { QCOMPARE(user.value("second_factor"_L1), user.value("has_second_factor"_L1)); }();
         return user.value("has_second_factor"_L1).toBool();
     };
     QVERIFY(isShown());
@@ -608,7 +606,7 @@ void TestSecondFactor::linkingIdentityRemovesSecondFactor()
     QCOMPARE(
         broker.call("PUT", developer + u"/identity"_s, u"admin"_s, R"({"subject":"dev-1"})").status,
         204);
-    QCOMPARE(broker.get(developer, u"admin"_s).object().value("second_factor"_L1),
+    QCOMPARE(broker.get(developer, u"admin"_s).object().value("has_second_factor"_L1),
              QJsonValue(false));
     QCOMPARE(broker.count("totp_secrets") + broker.count("recovery_codes"), 0);
 }

@@ -152,7 +152,7 @@ void TestUserDetails::changingOwnEmailRequiresFreshLogin()
     QCOMPARE(edit(fixture, u"admin"_s, admin, address).error(), u"fresh_login_required"_s);
     QCOMPARE(edit(fixture, u"admin"_s, admin, R"({"display_name":"Root"})").status, 204);
     QCOMPARE(fixture
-                 .post(QString::fromLatin1(routes::proof), u"admin"_s,
+                 .post(QString::fromLatin1(routes::freshLogin), u"admin"_s,
                        R"({"password":")" + BrokerFixture::password + "\"}")
                  .status,
              204);

@@ -1,5 +1,4 @@
 // Data of an older version survives all later migrations.
-#include "server/identity/roles/widened_grants.h"
 #include "server/platform/database/embedded_migrations.h"
 #include "server/platform/database/migrator.h"
 #include "tests/support/services/postgres_fixture.h"
@@ -56,8 +55,6 @@ private Q_SLOTS:
     void lookAlikeNamesAreKeptAndFlagged();
     void nameStaysReservedAfterOldestLookAlikeIsDeleted();
     void grantsCanBeRestoredWithoutASearchPath();
-    void grantsThatUpgradeWillWidenAreListedBeforehand_data();
-    void grantsThatUpgradeWillWidenAreListedBeforehand();
 };
 
 void TestUpgradedData::duplicateGrantsAreMerged()
@@ -175,67 +172,6 @@ void TestUpgradedData::grantsCanBeRestoredWithoutASearchPath()
                       "public.roles r WHERE r.name = 'approver' RETURNING 1) SELECT count(*) FROM "
                       "made"),
              u"2"_s);
-}
-
-void TestUpgradedData::grantsThatUpgradeWillWidenAreListedBeforehand_data()
-{
-    QTest::addColumn<int>("known");
-    QTest::addColumn<QStringList>("listed");
-    const QStringList ofUsers{u"ada@example.org developer shop "_s,
-                              u"bob@example.org approver  prod"_s};
-    QTest::newRow("0.1.0") << 25 << ofUsers;
-    QTest::newRow("0.2.0") << 49 << ofUsers + QStringList{u"leads approver shop prod"_s};
-}
-
-/// Roles for a project or environment now cover the secrets that it claims in KV mounts.
-void TestUpgradedData::grantsThatUpgradeWillWidenAreListedBeforehand()
-{
-    QFETCH(const int, known);
-    QFETCH(const QStringList, listed);
-    const QString url = PostgresFixture::ownerUrl(PostgresFixture::instance().freshDatabase());
-    test::runSql(url, "SET client_min_messages = warning; DROP SCHEMA public CASCADE; "
-                      "CREATE SCHEMA public");
-    const storage::Database database({.url = url});
-    const auto found = [&] {
-        storage::Transaction tx(database.connection(), storage::Access::ReadOnly);
-        QStringList lines;
-        for (const storage::WidenedGrants &gain : storage::listReachGains(tx))
-            lines.append(
-                QStringList{gain.holder, gain.role, gain.project, gain.environment}.join(u' '));
-        tx.commit();
-        return lines;
-    };
-    QCOMPARE(found(), QStringList());
-    const std::vector<Migration> all = storage::embeddedMigrations();
-    Migrator(database, {all.begin(), all.begin() + known}).apply();
-    test::runSql(url, people + R"(
-        INSERT INTO projects (id, name) VALUES ('0b000000-0000-4000-8000-000000000001', 'shop'),
-                                               ('0b000000-0000-4000-8000-000000000002', 'files');
-        INSERT INTO environments (project_id, name) SELECT id, 'prod' FROM projects;
-        INSERT INTO environment_targets (environment_id, provider_type, kv_mount, secret_ref_prefix)
-        SELECT e.id, CASE p.name WHEN 'shop' THEN 'vault' ELSE 'file' END, CASE p.name WHEN 'shop' THEN 'kv' END, 'prod/'
-        FROM environments e JOIN projects p ON p.id = e.project_id;
-        INSERT INTO user_roles (user_id, role_id, scope)
-        SELECT u.id, r.id, given.scope::jsonb
-        FROM (VALUES ('ada', 'developer', '{"project_id": "0b000000-0000-4000-8000-000000000001"}'),
-                     ('ada', 'approver', '{}'),
-                     ('ada', 'auditor', '{"project_id": "0b000000-0000-4000-8000-000000000002"}'),
-                     ('bob', 'approver', '{"environment": "prod"}'),
-                     ('bob', 'developer', '{"environment": "prod", "kv_mount": "kv"}'),
-                     ('bob', 'developer', '{"environment": "prod", "secret_ref_prefix": "web/"}'),
-                     ('bob', 'developer', '{"provider_type": "vault"}')) AS given (name, role, scope)
-        JOIN users u ON u.email = given.name || '@example.org'
-        JOIN roles r ON r.name = given.role)");
-    if (known > 36)
-        test::runSql(url, R"(
-            INSERT INTO group_roles (group_name, role_id, scope)
-            SELECT 'leads', id, '{"project_id": "0b000000-0000-4000-8000-000000000001", "environment": "prod"}'
-            FROM roles WHERE name = 'approver';
-            INSERT INTO user_roles (user_id, role_id, scope, from_group)
-            SELECT u.id, g.role_id, g.scope, true FROM users u, group_roles g)");
-    QCOMPARE(found(), listed);
-    Migrator(database, all).apply();
-    QCOMPARE(found(), QStringList());
 }
 
 QTEST_GUILESS_MAIN(TestUpgradedData)
