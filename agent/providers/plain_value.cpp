@@ -22,7 +22,7 @@ QString jsonErrorOf(const SecretBytes &bytes, QString parserMessage)
     const auto text = codec::fileTextFrom(viewOf(bytes));
     if (!codec::looksLikeJsonObject(viewOf(text ? text->utf8 : bytes)))
         return {};
-    if (text && (text->form.hasMark || text->form.encoding != codec::TextForm::Encoding::Utf8))
+    if (text && text->form.mark)
         return u"it must be UTF-8 without a byte order mark"_s;
     // Remove the column from the message, because it would reveal the length of the values before
     // it.

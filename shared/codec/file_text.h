@@ -5,28 +5,28 @@
 //         return failure(text);
 //     parse(text->utf8.view());
 //
-// Accepts UTF-8 and UTF-16, with or without a byte order mark, and lines that end with LF, CR LF or
-// CR. Rejects other encodings, because a wrong guess would corrupt characters. Error messages give
-// a position and never quote the text.
+// Accepts UTF-8, UTF-16 with a byte order mark, and lines that end with LF, CR LF or CR. Rejects
+// other encodings, because a wrong guess would corrupt characters. Error messages give a position
+// and never quote the text.
 #pragma once
 
 #include "shared/core/result.h"
 #include "shared/core/secret_bytes.h"
 
+#include <optional>
 #include <string_view>
 
 #include <QByteArrayView>
 #include <QString>
+#include <QStringConverter>
 
 namespace sb::codec {
 
 /// Encoding and line ends of a file, so that it can be written back with the same ones.
 struct TextForm
 {
-    enum class Encoding { Utf8, Utf16Le, Utf16Be };
-
-    Encoding encoding = Encoding::Utf8;
-    bool hasMark = false;
+    /// The encoding that the byte order mark indicates. A file without one is UTF-8.
+    std::optional<QStringConverter::Encoding> mark = {};
     /// True if the first line ends with CR LF.
     bool hasReturns = false;
 
@@ -40,9 +40,8 @@ struct FileText
     TextForm form = {};
 };
 
-/// Decodes a text file. If the bytes aren't text, fails with InvalidValue and the line, column and
-/// likely cause. UTF-16 without a byte order mark is recognized if it starts with two ASCII
-/// characters. An empty file is valid.
+/// Decodes a text file. If the bytes aren't text, fails with InvalidValue and the line and column.
+/// An empty file is valid.
 [[nodiscard]] core::Result<FileText> fileTextFrom(QByteArrayView bytes);
 
 /// Converts valid UTF-8, whose lines end with LF, to the encoding and line ends of a file.

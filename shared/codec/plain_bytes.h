@@ -8,7 +8,7 @@
 
 namespace sb::codec {
 
-/// Returns a file's bytes. If the file is text that has a byte order mark, is UTF-16 or has CR LF
+/// Returns a file's bytes. If the file is text that has a byte order mark or CR LF
 /// line endings, it's converted to plain UTF-8 with LF line endings.
 [[nodiscard]] core::SecretBytes plainBytes(QByteArrayView content);
 /// Returns the secret in a file, which is the result of `plainBytes` without trailing line breaks.

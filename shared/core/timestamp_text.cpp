@@ -62,7 +62,7 @@ QByteArray withMicros(Timestamp time)
 class Scanner
 {
 public:
-    explicit Scanner(QStringView text) : m_text(text) {}
+    explicit Scanner(QByteArrayView text) : m_text(text) {}
 
     int digits(qsizetype count)
     {
@@ -72,14 +72,14 @@ public:
                 m_isWellFormed = false;
                 return 0;
             }
-            number = number * 10 + (m_text[m_at++].unicode() - u'0');
+            number = number * 10 + (m_text[m_at++] - '0');
         }
         return number;
     }
 
-    void expect(char16_t wanted) { m_isWellFormed = accept(wanted) && m_isWellFormed; }
+    void expect(char wanted) { m_isWellFormed = accept(wanted) && m_isWellFormed; }
 
-    bool accept(char16_t wanted)
+    bool accept(char wanted)
     {
         if (m_at >= m_text.size() || m_text[m_at] != wanted)
             return false;
@@ -89,7 +89,7 @@ public:
 
     [[nodiscard]] bool nextIsDigit() const
     {
-        return m_at < m_text.size() && m_text[m_at] >= u'0' && m_text[m_at] <= u'9';
+        return m_at < m_text.size() && m_text[m_at] >= '0' && m_text[m_at] <= '9';
     }
 
     [[nodiscard]] bool isWellFormed() const { return m_isWellFormed; }
@@ -97,7 +97,7 @@ public:
     [[nodiscard]] bool isAtEnd() const { return m_at == m_text.size(); }
 
 private:
-    QStringView m_text;
+    QByteArrayView m_text;
     qsizetype m_at = 0;
     bool m_isWellFormed = true;
 };
@@ -120,21 +120,58 @@ int fractionOf(Scanner &scanner)
     return micros;
 }
 
+enum class Syntax { Rfc3339, Sql };
+
 /// Returns the offset in seconds east of UTC, or nullopt if there is none.
-std::optional<int> offsetOf(Scanner &scanner)
+std::optional<int> offsetOf(Scanner &scanner, Syntax syntax)
 {
-    if (scanner.accept(u'Z'))
+    if (scanner.accept('Z'))
         return 0;
-    const bool isEast = scanner.accept(u'+');
-    if (!isEast && !scanner.accept(u'-'))
+    const bool isEast = scanner.accept('+');
+    if (!isEast && !scanner.accept('-'))
         return std::nullopt;
     const int hours = scanner.digits(2);
-    scanner.expect(u':');
-    const int minutes = scanner.digits(2);
-    if (hours > 23 || minutes > 59)
+    // PostgreSQL omits zero minutes, and adds seconds for historical dates.
+    const bool hasMinutes = scanner.accept(':');
+    const int minutes = hasMinutes ? scanner.digits(2) : 0;
+    if (hours > 23 || minutes > 59 || (!hasMinutes && syntax == Syntax::Rfc3339))
         return std::nullopt;
-    const int seconds = hours * 3600 + minutes * 60;
+    const int seconds = hours * 3600 + minutes * 60 +
+                        (syntax == Syntax::Sql && scanner.accept(':') ? scanner.digits(2) : 0);
     return isEast ? seconds : -seconds;
+}
+
+std::optional<Timestamp> parse(QByteArrayView text, Syntax syntax)
+{
+    Scanner scanner(text);
+    int year = scanner.digits(4);
+    // The end of 9999 in a western time zone is already 10000 in UTC.
+    if (syntax == Syntax::Sql && scanner.nextIsDigit())
+        year = year * 10 + scanner.digits(1);
+    scanner.expect('-');
+    const int month = scanner.digits(2);
+    scanner.expect('-');
+    const int day = scanner.digits(2);
+    scanner.expect(syntax == Syntax::Sql ? ' ' : 'T');
+    const int hour = scanner.digits(2);
+    scanner.expect(':');
+    const int minute = scanner.digits(2);
+    scanner.expect(':');
+    const int second = scanner.digits(2);
+    const int micros = scanner.accept('.') ? fractionOf(scanner) : 0;
+    const auto offset = offsetOf(scanner, syntax);
+    if (!offset || micros < 0 || !scanner.isWellFormed() || !scanner.isAtEnd())
+        return std::nullopt;
+
+    const std::chrono::year_month_day date{std::chrono::year{year},
+                                           std::chrono::month{static_cast<unsigned>(month)},
+                                           std::chrono::day{static_cast<unsigned>(day)}};
+    if (year < 1 || !date.ok() || hour > 23 || minute > 59 || second > 59)
+        return std::nullopt;
+    const std::int64_t days = std::chrono::sys_days{date}.time_since_epoch().count();
+    const std::int64_t seconds =
+        days * secondsPerDay + hour * 3600 + minute * 60 + second - *offset;
+    return Timestamp{seconds * 1'000'000 + micros};
 }
 
 } // namespace
@@ -162,32 +199,12 @@ QByteArray toTextTs(Timestamp time)
 
 std::optional<Timestamp> timestampFromText(QStringView text)
 {
-    Scanner scanner(text);
-    const int year = scanner.digits(4);
-    scanner.expect(u'-');
-    const int month = scanner.digits(2);
-    scanner.expect(u'-');
-    const int day = scanner.digits(2);
-    scanner.expect(u'T');
-    const int hour = scanner.digits(2);
-    scanner.expect(u':');
-    const int minute = scanner.digits(2);
-    scanner.expect(u':');
-    const int second = scanner.digits(2);
-    const int micros = scanner.accept(u'.') ? fractionOf(scanner) : 0;
-    const auto offset = offsetOf(scanner);
-    if (!offset || micros < 0 || !scanner.isWellFormed() || !scanner.isAtEnd())
-        return std::nullopt;
+    return parse(text.toLatin1(), Syntax::Rfc3339);
+}
 
-    const std::chrono::year_month_day date{std::chrono::year{year},
-                                           std::chrono::month{static_cast<unsigned>(month)},
-                                           std::chrono::day{static_cast<unsigned>(day)}};
-    if (year < 1 || !date.ok() || hour > 23 || minute > 59 || second > 59)
-        return std::nullopt;
-    const std::int64_t days = std::chrono::sys_days{date}.time_since_epoch().count();
-    const std::int64_t seconds =
-        days * secondsPerDay + hour * 3600 + minute * 60 + second - *offset;
-    return Timestamp{seconds * 1'000'000 + micros};
+std::optional<Timestamp> timestampFromSql(QByteArrayView text)
+{
+    return parse(text, Syntax::Sql);
 }
 
 } // namespace sb::core

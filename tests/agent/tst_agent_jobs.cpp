@@ -206,6 +206,8 @@ private Q_SLOTS:
         row("bytes that are no text", bundle, u"app"_s,
             with([](ScriptedWrap &wrap) { wrap.value = "canary-4f1d\xff"; }), u"“K”"_s);
         row("a target that is a list", "[1]", u"app"_s, good, u"not a JSON object"_s);
+        row("a target in UTF-16 without a mark", QByteArray("{\0}\0", 4), u"app"_s, good,
+            u"Save it as UTF-8"_s);
         row("a target that is no JSON", "K=canary-4f1d", u"app"_s, good, u"not a JSON object"_s);
         row("a target outside", bundle, u"../app"_s, good, u"must not contain “.”"_s);
     }

@@ -220,6 +220,7 @@ private Q_SLOTS:
         QTest::newRow("a comment") << "{\n  // x\n}"_ba << u"line 2, column 3"_s;
         QTest::newRow("Latin-1") << "{\n\"a\":\"\xe4\"}"_ba
                                  << u"line 2, column 6: The text is not UTF-8"_s;
+        QTest::newRow("UTF-16 without a mark") << "{\0}\0"_ba << u"Save it as UTF-8"_s;
         QTest::newRow("a list") << "[]"_ba << u"does not start with {"_s;
     }
 

@@ -2,15 +2,14 @@
 
 #include "shared/codec/file_text.h"
 #include "shared/codec/json_reader.h"
+#include "shared/core/timestamp_text.h"
 
 #include <array>
-#include <chrono>
 #include <functional>
 #include <libpq-fe.h>
 #include <limits>
 #include <stdexcept>
 #include <string>
-#include <utility>
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -47,79 +46,6 @@ QJsonValue jsonIn(QByteArrayView stored)
     }
     const auto document = codec::JsonDocument::parse(stored, std::numeric_limits<qsizetype>::max());
     return document ? document->root().toQJson() : QJsonValue(QJsonValue::Undefined);
-}
-
-/// Reads the numbers in a string one after another.
-class NumberReader
-{
-public:
-    explicit NumberReader(QByteArrayView text) : m_text(text) {}
-
-    /// Reads a run of digits, and skips the character after it.
-    int next()
-    {
-        int number = 0;
-        for (; m_at < m_text.size() && m_text[m_at] >= '0' && m_text[m_at] <= '9'; ++m_at)
-            number = 10 * number + (m_text[m_at] - '0');
-        m_skipped = m_at < m_text.size() ? m_text[m_at] : '\0';
-        m_start = std::exchange(m_last, ++m_at);
-        return number;
-    }
-
-    /// The character after the last number, or NUL at the end of the string.
-    [[nodiscard]] char skipped() const { return m_skipped; }
-
-    /// The number of digits of the last number.
-    [[nodiscard]] qsizetype digits() const { return m_last - m_start - 1; }
-
-private:
-    QByteArrayView m_text;
-    qsizetype m_at = 0;
-    qsizetype m_start = 0;
-    qsizetype m_last = 0;
-    char m_skipped = '\0';
-};
-
-/// Parses `2026-01-31 12:00:00.123456+00`, PostgreSQL's format for a timestamptz with DateStyle
-/// ISO. Returns std::nullopt for any other string.
-std::optional<std::int64_t> microsFrom(QByteArrayView text)
-{
-    using namespace std::chrono;
-    constexpr qsizetype fractionDigits = 6;
-    // Rule out a bigint first, which we recognize by the missing dash after the year. It has too
-    // many digits to be parsed as part of a date.
-    if (const qsizetype dash = text.indexOf('-'); dash < 4 || dash > 6)
-        return std::nullopt;
-    NumberReader reader(text);
-    const year years(reader.next());
-    if (reader.skipped() != '-')
-        return std::nullopt;
-    const month months(static_cast<unsigned>(reader.next()));
-    const day days(static_cast<unsigned>(reader.next()));
-    const year_month_day date(years, months, days);
-    seconds clock = hours(reader.next());
-    clock += minutes(reader.next());
-    clock += seconds(reader.next());
-    std::int64_t fraction = 0;
-    if (reader.skipped() == '.') {
-        fraction = reader.next();
-        for (qsizetype digits = reader.digits(); digits < fractionDigits; ++digits)
-            fraction *= 10;
-    }
-    const char sign = reader.skipped();
-    if (!date.ok() || (sign != '+' && sign != '-'))
-        return std::nullopt;
-    // The UTC offset is usually `00`, but it can include minutes, and even seconds for historical
-    // dates.
-    seconds offset = hours(reader.next());
-    for (const seconds unit : {seconds(60), seconds(1)}) {
-        if (reader.skipped() == ':')
-            offset += reader.next() * unit;
-    }
-    const seconds whole =
-        sys_days(date).time_since_epoch() + clock + (sign == '+' ? -offset : offset);
-    return reader.skipped() == '\0' ? std::optional(microseconds(whole).count() + fraction)
-                                    : std::nullopt;
 }
 
 } // namespace
@@ -227,8 +153,8 @@ core::Timestamp Row::time(QLatin1StringView column) const
 {
     if (isNull(column))
         misread(column, "time");
-    const auto micros = microsFrom(raw(column));
-    return {micros ? *micros : integer(column)};
+    const auto parsed = core::timestampFromSql(raw(column));
+    return parsed ? *parsed : core::Timestamp{integer(column)};
 }
 
 std::optional<core::Timestamp> Row::optionalTime(QLatin1StringView column) const

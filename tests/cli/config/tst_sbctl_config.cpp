@@ -534,7 +534,7 @@ void TestSbctlConfig::diffReportsErrorsThatServerWouldReject()
           "14: “type” must be dev, staging, uat, prod or other.\n");
     // Encoding of an editor on Windows.
     check("two of the shop", "two of Z\xfcrich",
-          "7:26: The text is not UTF-8. It may have been saved as Windows-1252.\n");
+          "7:26: The text is not UTF-8. Save it as UTF-8.\n");
     // Only the server knows these rules.
     check("name: dev", "name: d\u200bev", "13: environment “shop/d�ev”: name must ");
     check("name: dev", "name: " + QByteArray(201, 'x'), "13: environment “shop/xxx");

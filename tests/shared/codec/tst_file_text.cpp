@@ -8,7 +8,6 @@
 using namespace Qt::StringLiterals;
 using namespace sb;
 using namespace sb::codec;
-using Encoding = TextForm::Encoding;
 
 namespace {
 
@@ -44,7 +43,6 @@ private Q_SLOTS:
         row("blanks", " s3cret ", " s3cret ");
         row("mark", "\xef\xbb\xbfs3cret\r\n", "s3cret");
         row("PowerShell", wide(u"zürich\r\n"_s, QStringConverter::Utf16LE, true), "z\xc3\xbcrich");
-        row("UTF-16 without a mark", wide(u"s3cret"_s, QStringConverter::Utf16LE, false), "s3cret");
         row("Windows-1252", "z\xfcrich", "z\xfcrich");
         row("binary", "\xff\xfe\x01", "\xff\xfe\x01");
     }
@@ -59,43 +57,32 @@ private Q_SLOTS:
     {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<QString>("text");
-        QTest::addColumn<Encoding>("encoding");
-        QTest::addColumn<bool>("hasMark");
         const QString text = u"a: \"zürich 🔑\"\nb: 中\n"_s;
-        const auto row = [&](const char *name, const QByteArray &bytes, const QString &read,
-                             Encoding encoding = Encoding::Utf8, bool hasMark = false) {
-            QTest::newRow(name) << bytes << read << encoding << hasMark;
+        const auto row = [](const char *name, const QByteArray &bytes, const QString &read) {
+            QTest::newRow(name) << bytes << read;
         };
         row("UTF-8", text.toUtf8(), text);
-        row("UTF-8 with a mark", "\xef\xbb\xbf" + text.toUtf8(), text, Encoding::Utf8, true);
-        row("a second mark is text", "\xef\xbb\xbf\xef\xbb\xbf", u"\ufeff"_s, Encoding::Utf8, true);
-        using enum QStringConverter::Encoding;
-        row("UTF-16 LE", wide(text, Utf16LE, true), text, Encoding::Utf16Le, true);
-        row("UTF-16 BE", wide(text, Utf16BE, true), text, Encoding::Utf16Be, true);
-        row("UTF-16 LE, no mark", wide(text, Utf16LE, false), text, Encoding::Utf16Le);
-        row("UTF-16 BE, no mark", wide(text, Utf16BE, false), text, Encoding::Utf16Be);
-        row("the shortest object, UTF-16", "{\0}\0"_ba, u"{}"_s, Encoding::Utf16Le);
+        row("UTF-8 with a mark", "\xef\xbb\xbf" + text.toUtf8(), text);
+        row("a second mark is text", "\xef\xbb\xbf\xef\xbb\xbf", u"\ufeff"_s);
+        row("a replacement character", "\xef\xbf\xbd", u"\ufffd"_s);
+        row("UTF-16 LE", wide(text, QStringConverter::Utf16LE, true), text);
+        row("UTF-16 BE", wide(text, QStringConverter::Utf16BE, true), text);
         row("CR LF", "a\r\n\r\nb\r\n", u"a\n\nb\n"_s);
         row("CR", "a\rb\r", u"a\nb\n"_s);
-        row("CR LF in UTF-16", wide(u"a\r\nb"_s, Utf16LE, true), u"a\nb"_s, Encoding::Utf16Le,
-            true);
+        row("CR LF in UTF-16", wide(u"a\r\nb"_s, QStringConverter::Utf16LE, true), u"a\nb"_s);
         row("empty", "", {});
-        row("a mark alone", "\xef\xbb\xbf", {}, Encoding::Utf8, true);
+        row("a mark alone", "\xef\xbb\xbf", {});
     }
 
     void supportedEncodingsRoundTrip()
     {
         QFETCH(const QByteArray, bytes);
         QFETCH(const QString, text);
-        QFETCH(const Encoding, encoding);
-        QFETCH(const bool, hasMark);
         const auto read = fileTextFrom(bytes);
         QVERIFY2(read, read ? "" : qPrintable(read.error().message));
         QCOMPARE(bytesOf(read->utf8), text.toUtf8());
-        QCOMPARE(read->form.encoding, encoding);
-        QCOMPARE(read->form.hasMark, hasMark);
-        // Only old Mac files end their lines with CR alone.
-        if (bytes != "a\rb\r")
+        // Only old Mac files end their lines with CR alone. Qt writes no mark for an empty text.
+        if (bytes != "a\rb\r" && !text.isEmpty())
             QCOMPARE(bytesOf(fileBytesOf(read->utf8.view(), read->form)), bytes);
     }
 
@@ -103,25 +90,20 @@ private Q_SLOTS:
     {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<QString>("message");
-        const auto row = [](const char *name, const QByteArray &bytes, const QString &message) {
-            QTest::newRow(name) << bytes << message;
+        const auto row = [](const char *name, const QByteArray &bytes, const QString &position,
+                            const QString &cause = u"is not UTF-8"_s) {
+            QTest::newRow(name) << bytes
+                                << u"%1: The text %2. Save it as UTF-8."_s.arg(position, cause);
         };
-        row("Windows-1252", "a: b\r\nplace: z\xfcrich\r\n"_ba,
-            u"line 2, column 9: The text is not UTF-8. It may have been saved as Windows-1252."_s);
-        row("its last byte", "caf\xe9"_ba,
-            u"line 1, column 4: The text is not UTF-8. It may have been saved as Windows-1252."_s);
-        row("GBK", "a: \xd6\xd0\xce\xc4\n"_ba,
-            u"line 1, column 4: The text is not UTF-8. It may have been saved in a different "
-            u"encoding."_s);
-        row("columns are characters", "ü中\xff"_ba,
-            u"line 1, column 3: The text is not UTF-8. A character is corrupted, or the text mixes "
-            u"two encodings."_s);
-        row("a NUL byte", "a\nbc\0d\n"_ba, u"line 2, column 3: The text contains a NUL byte."_s);
-        row("half a pair in UTF-16", "a\0b\0\x00\xd8"_ba,
-            u"The text starts as UTF-16, but the rest is not valid UTF-16."_s);
-        row("half a character of UTF-16", "\xff\xfe\x61"_ba,
-            u"The UTF-16 text ends in the middle of a character."_s);
-        row("UTF-32", "\xff\xfe\0\0a\0\0\0"_ba, u"The text is UTF-32. Save it as UTF-8."_s);
+        row("Windows-1252", "a: b\r\nplace: z\xfcrich\r\n"_ba, u"line 2, column 9"_s);
+        row("its last byte", "caf\xe9"_ba, u"line 1, column 4"_s);
+        row("GBK", "a: \xd6\xd0\xce\xc4\n"_ba, u"line 1, column 4"_s);
+        row("columns are characters", "ü中\xff"_ba, u"line 1, column 3"_s);
+        row("a NUL byte", "a\nbc\0d\n"_ba, u"line 2, column 3"_s, u"contains a NUL byte"_s);
+        row("UTF-16 without a mark", "{\0}\0"_ba, u"line 1, column 2"_s, u"contains a NUL byte"_s);
+        row("half a pair in UTF-16", "\xff\xfex\0\x00\xd8"_ba, u"line 1, column 2"_s);
+        row("half a character of UTF-16", "\xff\xfex"_ba, u"line 1, column 1"_s);
+        row("UTF-32", "\xff\xfe\0\0a\0\0\0"_ba, u"line 1, column 1"_s);
     }
 
     void unsupportedEncodingsAreRejectedWithExplanation()

@@ -134,7 +134,7 @@ private Q_SLOTS:
             QTest::newRow(bytes.constData()) << bytes << message;
         };
         row("a: 1\nb: z\xfcrich\n",
-            u"line 2, column 5: The text is not UTF-8. It may have been saved as Windows-1252."_s);
+            u"line 2, column 5: The text is not UTF-8. Save it as UTF-8."_s);
         row("{\n  \"a\": 1\n  \"b\": 2\n}",
             u"line 3, column 3: Missing a comma or '}' after an object member."_s);
         row("{\"a\": 1, \"a\": 2}", u"line 1: “a” appears twice."_s);
