@@ -288,8 +288,8 @@ AgentReading readSettings(SettingSource &settings, const QProcessEnvironment &en
     readKey(settings, config);
     readCadence(settings, config);
     config.reportsKeyNames = settings.flag(u"SB_REPORT_KEY_NAMES"_s, config.reportsKeyNames);
-    readStores(settings, mayBePlain, config, reading.warnings);
-    config.more = storesFromFile(settings, environment, mayBePlain, reading.warnings);
+    readStores(settings, mayBePlain, config);
+    config.more = storesFromFile(settings, environment, mayBePlain);
     checkNames(settings, config);
     checkSharedNames(settings, config);
     reading.proxy = outbound::readProxy(settings);
@@ -305,10 +305,9 @@ AgentReading readAgentConfig(const QProcessEnvironment &environment)
     const QStringList unknown = settings.unknownNames();
     reading.problems = settings.problems() + unknown;
     reading.typos = settings.malformed() + unknown;
-    reading.warnings += settings.quoteWarnings();
+    reading.warnings = settings.quoteWarnings();
     // Several stores may share a kubeconfig or a CA file, and would report the same problem.
     reading.problems.removeDuplicates();
-    reading.warnings.removeDuplicates();
     return reading;
 }
 

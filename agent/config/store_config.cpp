@@ -17,8 +17,7 @@ namespace {
 
 constexpr qsizetype maxClusterNameLength = 253;
 
-void readKubernetes(SettingSource &settings, bool mayBePlain, KubernetesSettings &kubernetes,
-                    QStringList &warnings)
+void readKubernetes(SettingSource &settings, bool mayBePlain, KubernetesSettings &kubernetes)
 {
     kubernetes.config = settings.text(u"SB_KUBERNETES_CONFIG"_s).value_or(QString());
     kubernetes.context = settings.text(u"SB_KUBERNETES_CONTEXT"_s).value_or(QString());
@@ -49,7 +48,7 @@ void readKubernetes(SettingSource &settings, bool mayBePlain, KubernetesSettings
             return;
         }
     }
-    const auto access = accessFrom(kubernetes, &warnings);
+    const auto access = accessFrom(kubernetes);
     if (!access)
         settings.addProblem(u"SB_KUBERNETES_CONFIG"_s,
                             u"cannot be used. "_s + access.error().message);
@@ -104,8 +103,7 @@ QStringList storeSettingNames()
     return names;
 }
 
-void readStores(SettingSource &settings, bool mayBePlain, StoreSettings &stores,
-                QStringList &warnings)
+void readStores(SettingSource &settings, bool mayBePlain, StoreSettings &stores)
 {
     stores.clusterName = settings.text(u"SB_CLUSTER_NAME"_s).value_or(QString());
     if (!stores.clusterName.isEmpty() &&
@@ -118,7 +116,7 @@ void readStores(SettingSource &settings, bool mayBePlain, StoreSettings &stores,
     readVault(settings, mayBePlain, stores.vault);
     stores.aws = readSecretsManager(settings, mayBePlain);
     stores.parameters = readParameterStore(settings, mayBePlain);
-    readKubernetes(settings, mayBePlain, stores.kubernetes, warnings);
+    readKubernetes(settings, mayBePlain, stores.kubernetes);
     stores.azure = readAzure(settings, mayBePlain);
     stores.google = readGoogle(settings, mayBePlain);
 }

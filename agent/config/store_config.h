@@ -41,13 +41,12 @@ struct StoreSettings
 [[nodiscard]] QStringList storeSettingNames();
 
 /// Reads the store settings from environment variables into `stores`.
-void readStores(process::SettingSource &settings, bool mayBePlain, StoreSettings &stores,
-                QStringList &warnings);
+void readStores(process::SettingSource &settings, bool mayBePlain, StoreSettings &stores);
 
 /// Reads the stores from the file named in SB_STORES_FILE. `environment` has the variables that
 /// they share. Each reported problem names its store.
 [[nodiscard]] std::vector<StoreSettings> storesFromFile(process::SettingSource &settings,
                                                         const QProcessEnvironment &environment,
-                                                        bool mayBePlain, QStringList &warnings);
+                                                        bool mayBePlain);
 
 } // namespace sb::agent

@@ -132,11 +132,11 @@ QProcessEnvironment environmentOf(const StoreEntry &entry, const QProcessEnviron
 }
 
 StoreSettings storeFrom(SettingSource &settings, const StoreEntry &entry,
-                        const QProcessEnvironment &shared, bool mayBePlain, QStringList &warnings)
+                        const QProcessEnvironment &shared, bool mayBePlain)
 {
     SettingSource own(environmentOf(entry, shared));
     StoreSettings store;
-    readStores(own, mayBePlain, store, warnings);
+    readStores(own, mayBePlain, store);
     const QString inStore = u"has an error in store %1. "_s.arg(core::quoted(entry.name));
     const auto fault = [&](const QString &what) {
         settings.addMalformed(storesFile, inStore + what);
@@ -160,8 +160,7 @@ StoreSettings storeFrom(SettingSource &settings, const StoreEntry &entry,
 } // namespace
 
 std::vector<StoreSettings> storesFromFile(SettingSource &settings,
-                                          const QProcessEnvironment &environment, bool mayBePlain,
-                                          QStringList &warnings)
+                                          const QProcessEnvironment &environment, bool mayBePlain)
 {
     std::vector<StoreSettings> stores;
     const auto path = settings.text(storesFile);
@@ -181,7 +180,7 @@ std::vector<StoreSettings> storesFromFile(SettingSource &settings,
         return stores;
     }
     for (const StoreEntry &entry : *entries)
-        stores.push_back(storeFrom(settings, entry, environment, mayBePlain, warnings));
+        stores.push_back(storeFrom(settings, entry, environment, mayBePlain));
     return stores;
 }
 

@@ -175,18 +175,14 @@ void readUser(const QJsonValue &user, const QJsonValue &cluster, const QDir &dir
         throw KubeconfigFault(u"the user has no token, client-certificate or exec"_s);
 }
 
-KubernetesAccess readKubeconfig(const KubernetesSettings &settings, QStringList *warnings)
+KubernetesAccess readKubeconfig(const KubernetesSettings &settings)
 {
     const auto content = core::readPrivateFile(settings.config);
     if (!content)
         throw KubeconfigFault(content.error().message);
-    const auto file = codec::readYaml(viewOf(*content), codec::YamlReading::Lenient);
+    const auto file = codec::readYaml(viewOf(*content), codec::YamlReading::Textual);
     if (!file)
         throw KubeconfigFault(file.error().message);
-    if (warnings) {
-        for (const QString &warning : file->warnings)
-            warnings->append(u"The kubeconfig %1, %2"_s.arg(settings.config, warning));
-    }
     const QJsonValue &root = file->value;
     if (!root.isObject())
         throw KubeconfigFault(u"it is not a kubeconfig"_s);
@@ -231,10 +227,10 @@ std::optional<ClientCertificate> clientCertificateFrom(const SecretBytes &certif
                                                             : std::optional(std::move(made));
 }
 
-Result<KubernetesAccess> accessFrom(const KubernetesSettings &settings, QStringList *warnings)
+Result<KubernetesAccess> accessFrom(const KubernetesSettings &settings)
 {
     try {
-        return settings.isInCluster() ? accessOfPod(settings) : readKubeconfig(settings, warnings);
+        return settings.isInCluster() ? accessOfPod(settings) : readKubeconfig(settings);
     } catch (const KubeconfigFault &fault) {
         QString what = QString::fromUtf8(fault.what());
         if (what.endsWith(u'.'))

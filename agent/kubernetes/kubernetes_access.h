@@ -63,9 +63,8 @@ struct KubernetesAccess
 
 /// Loads the server address and credentials. Rereads the files on every call, because tokens and
 /// certificates are replaced while the agent runs. On failure, returns storeTrouble() with the
-/// cause and the file name. Anything that it ignores in a kubeconfig is added to `warnings`.
-[[nodiscard]] core::Result<KubernetesAccess> accessFrom(const KubernetesSettings &settings,
-                                                        QStringList *warnings = nullptr);
+/// cause and the file name.
+[[nodiscard]] core::Result<KubernetesAccess> accessFrom(const KubernetesSettings &settings);
 
 /// A client certificate chain and its key. clientCertificateFrom() parses them from PEM, and
 /// returns nullopt if either is missing.

@@ -102,8 +102,7 @@ public:
     {
         const YamlTree::Start start = startAt(mark, tag, anchor);
         if (beginsOpenQuote(textAt(mark)))
-            m_tree.passOver({start.line, u"The closing quote is missing."_s},
-                            u"The rest of the file is treated as part of this value."_s);
+            throw YamlMisfit(start.line, u"The closing quote is missing."_s);
         const QString text = textFromUtf8(value);
         const bool isText = tag == "!" || tag == standardTag + "str";
         m_tree.addScalar(
@@ -128,25 +127,6 @@ public:
 
     void OnMapEnd() override { m_tree.close(); }
 
-    /// Reads the rest of the file after the document with the content. Only empty documents are
-    /// allowed there.
-    void readRest(YAML::Parser &parser)
-    {
-        const QString effect = u"Everything from this line on is ignored."_s;
-        try {
-            while (parser.HandleNextDocument(*this)) {
-            }
-        } catch (const YamlMisfit &misfit) {
-            m_tree.passOver(misfit, effect);
-        } catch (const YAML::Exception &error) {
-            if (!m_tree.isLenient())
-                throw;
-            m_tree.passOver(
-                m_surplus.value_or(YamlMisfit(error.mark.line + 1, u"This is not valid YAML."_s)),
-                effect);
-        }
-    }
-
 private:
     [[nodiscard]] std::string_view textAt(const YAML::Mark &mark) const
     {
@@ -161,7 +141,7 @@ private:
         if (tag.empty() || tag == "!" || tag == "?" || m_reading == YamlReading::Literal)
             return true;
         return tag.starts_with(standardTag) &&
-               (m_tree.isLenient() || std::ranges::contains(types, tag.substr(standardTag.size())));
+               std::ranges::contains(types, tag.substr(standardTag.size()));
     }
 
     [[nodiscard]] YamlTree::Start startAt(const YAML::Mark &mark, const std::string &tag,
@@ -171,10 +151,9 @@ private:
             throw YamlMisfit(*m_surplus);
         // What looks like a tag may be a password, so the message does not quote it.
         if (!accepts(tag))
-            m_tree.passOver(
-                {mark.line + 1,
-                 u"A word that starts with “!” is a tag. Remove it, or put the value in quotes."_s},
-                u"The word is ignored."_s);
+            throw YamlMisfit(
+                mark.line + 1,
+                u"A word that starts with “!” is a tag. Remove it, or put the value in quotes."_s);
         return {.line = mark.line + 1, .anchor = anchor};
     }
 
@@ -309,9 +288,8 @@ Result<void> parseYaml(std::string_view utf8, YamlReading reading, YamlTree &tre
         YAML::Parser parser(stream);
         if (!parser.HandleNextDocument(events))
             return failure(ErrorCode::InvalidValue, u"The file is empty."_s);
-        while (!tree.hasContent() && parser.HandleNextDocument(events)) {
+        while (parser.HandleNextDocument(events)) {
         }
-        events.readRest(parser);
         return {};
     } catch (const YAML::Exception &error) {
         return failure(ErrorCode::InvalidValue,
@@ -349,7 +327,7 @@ Result<YamlFile> readYaml(QByteArrayView bytes, YamlReading reading, qsizetype m
     const std::string_view text = file->utf8.view();
     const bool isLikeJson = looksLikeJson(text);
     const QString jsonFault = isLikeJson ? validateJson(text) : QString();
-    YamlTree tree(reading, maxBytes);
+    YamlTree tree(maxBytes);
     try {
         if (isLikeJson && jsonFault.isEmpty())
             parseJson(text, reading, tree);

@@ -8,7 +8,6 @@
 #include <QJsonValue>
 #include <QSet>
 #include <QString>
-#include <QStringList>
 
 namespace sb::codec {
 
@@ -23,9 +22,6 @@ enum class YamlReading {
     Literal,
     /// Reads scalars like Literal, and merges and tags like Typed.
     Textual,
-    /// Like Textual, but reports errors in the file as warnings where possible. This is for files
-    /// that belong to other programs. If a key is repeated, the first one wins.
-    Lenient,
 };
 
 /// Maps JSON pointers (RFC 6901) to 1-based line numbers. A member's line is that of its key.
@@ -36,17 +32,14 @@ struct YamlFile
 {
     QJsonValue value = {};
     Lines lines = {};
-    /// The first 100 errors that a lenient reading tolerated. Each states the line, the cause and
-    /// what is ignored, and never quotes a value.
-    QStringList warnings = {};
     /// The top-level keys whose value has or contains an anchor that is used under another key.
     QSet<QString> aliasedKeys = {};
 };
 
 /// Parses a YAML file in any encoding that fileTextFrom accepts. Fails with InvalidValue for:
 /// - invalid YAML or an empty file
-/// - unless the reading is lenient: a second document with content, a repeated key, a key that
-///   isn't a string, an unclosed quote or a custom tag
+/// - a second document with content, a repeated key, a key that isn't a string, an unclosed quote
+///   or a custom tag
 /// - more than 32 levels, 100,000 values or `maxBytes`, counting each use of an alias
 ///
 /// The message gives a position, such as `line 3, column 7: `, and the cause. It never quotes a

@@ -20,7 +20,6 @@ constexpr qsizetype punctuationBytes = 4;
 /// Pointers need their own limit, because a key is repeated in the pointer of every value below it,
 /// and no other limit counts that.
 constexpr qsizetype maxPointerLength = 128;
-constexpr qsizetype maxWarnings = 100;
 
 void addMissing(QJsonObject &object, const QJsonObject &more)
 {
@@ -31,14 +30,6 @@ void addMissing(QJsonObject &object, const QJsonObject &more)
 }
 
 } // namespace
-
-void YamlTree::passOver(const YamlMisfit &fault, const QString &effect)
-{
-    if (!isLenient())
-        throw YamlMisfit(fault);
-    if (m_file.warnings.size() < maxWarnings)
-        m_file.warnings.append(QString::fromUtf8(fault.what()) + u' ' + effect);
-}
 
 void YamlTree::addScalar(Start start, Node node)
 {
@@ -106,8 +97,7 @@ std::optional<QString> YamlTree::begin(int line, const Node &node)
     if (std::ssize(m_open) + node.levels > maxJsonDepth)
         throw YamlMisfit(line, u"The file is nested more than 32 levels deep."_s);
     if (expectsKey() && !node.text)
-        passOver({line, u"A key is missing or is not a string. Check the brackets."_s},
-                 u"This key and its value are ignored."_s);
+        throw YamlMisfit(line, u"A key is missing or is not a string. Check the brackets."_s);
     return expectsKey() ? std::nullopt : recordLine(line);
 }
 
@@ -120,8 +110,7 @@ std::optional<QString> YamlTree::recordLine(int line)
     const Container &parent = m_open.back();
     const std::optional<QString> name =
         parent.key ? parent.key->text : QString::number(parent.elements.size());
-    if (!parent.pointer || !name || parent.pointer->size() + name->size() > maxPointerLength ||
-        parent.members.contains(*name))
+    if (!parent.pointer || !name || parent.pointer->size() + name->size() > maxPointerLength)
         return std::nullopt;
     QString pointer = core::jsonPointer(*parent.pointer, *name);
     m_file.lines.insert(pointer, parent.key ? parent.keyLine : line);
@@ -148,8 +137,8 @@ void YamlTree::end(Start start, Node node)
         parent.elements.append(node.value);
     else if (key->merges)
         merge(start.line, node.value);
-    else if (key->text)
-        addMember(*key->text, node.value);
+    else
+        addMember(key->text.value(), node.value);
 }
 
 void YamlTree::takeKey(int line, Node key)
@@ -157,8 +146,8 @@ void YamlTree::takeKey(int line, Node key)
     // Text copied from web pages is often indented with non-breaking spaces. YAML treats them as
     // letters, so the key would end up at the wrong level.
     if (key.text && key.text->startsWith(QChar::Nbsp))
-        passOver({line, u"A key starts with a non-breaking space. Indent with regular spaces."_s},
-                 u"The key is treated as unknown."_s);
+        throw YamlMisfit(line,
+                         u"A key starts with a non-breaking space. Indent with regular spaces."_s);
     m_open.back().key = std::move(key);
     m_open.back().keyLine = line;
 }
@@ -166,11 +155,8 @@ void YamlTree::takeKey(int line, Node key)
 void YamlTree::addMember(const QString &name, const QJsonValue &value)
 {
     Container &parent = m_open.back();
-    if (parent.members.contains(name)) {
-        passOver({parent.keyLine, u"%1 appears twice."_s.arg(core::quoted(name))},
-                 u"The one on line %1 is ignored."_s.arg(parent.keyLine));
-        return;
-    }
+    if (parent.members.contains(name))
+        throw YamlMisfit(parent.keyLine, u"%1 appears twice."_s.arg(core::quoted(name)));
     parent.members.insert(name, value);
 }
 
@@ -180,7 +166,7 @@ void YamlTree::merge(int line, const QJsonValue &value)
 {
     for (const QJsonValue &base : value.isArray() ? value.toArray() : QJsonArray{value}) {
         if (!base.isObject())
-            passOver({line, u"<< requires an alias of a mapping."_s}, u"This value is ignored."_s);
+            throw YamlMisfit(line, u"<< requires an alias of a mapping."_s);
         addMissing(m_open.back().merged, base.toObject());
     }
 }

@@ -46,13 +46,7 @@ public:
         int levels = 1;
     };
 
-    YamlTree(YamlReading reading, qsizetype maxBytes) : m_reading(reading), m_maxBytes(maxBytes) {}
-
-    [[nodiscard]] bool isLenient() const { return m_reading == YamlReading::Lenient; }
-
-    /// Throws `fault`, or records it as a warning if the reading is lenient. `effect` describes
-    /// what is ignored.
-    void passOver(const YamlMisfit &fault, const QString &effect);
+    explicit YamlTree(qsizetype maxBytes) : m_maxBytes(maxBytes) {}
 
     void addScalar(Start start, Node node);
     void addAlias(int line, std::size_t anchor);
@@ -97,7 +91,6 @@ private:
     void addMember(const QString &name, const QJsonValue &value);
     void merge(int line, const QJsonValue &value);
 
-    YamlReading m_reading;
     qsizetype m_maxBytes;
     qsizetype m_values = 0;
     qsizetype m_bytes = 0;

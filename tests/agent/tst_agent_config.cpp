@@ -253,7 +253,7 @@ private Q_SLOTS:
                  qPrintable(problems));
     }
 
-    void duplicateKubeconfigKeyCausesOneWarning()
+    void duplicateKubeconfigKeyIsRefused()
     {
         QTemporaryFile file;
         QVERIFY(file.open());
@@ -266,10 +266,9 @@ private Q_SLOTS:
             readWithStores(u"stores: [{cluster_name: a, SB_KUBERNETES_CONFIG: %1},\n"
                            "{cluster_name: b, SB_KUBERNETES_CONFIG: %1}]"_s.arg(file.fileName())
                                .toUtf8());
-        QCOMPARE(reading.problems, QStringList());
-        QCOMPARE(reading.warnings,
-                 QStringList{u"The kubeconfig %1, line 5: “current-context” appears twice. The one "
-                             u"on line 5 is ignored."_s.arg(file.fileName())});
+        const QString problems = reading.problems.join(u'\n');
+        QVERIFY2(problems.contains(u"line 5: “current-context” appears twice"_s),
+                 qPrintable(problems));
     }
 
     void storesShareSettingsViaYamlMergeKey()

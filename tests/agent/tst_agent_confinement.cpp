@@ -80,8 +80,7 @@ private Q_SLOTS:
         environment.insert(u"SB_KUBERNETES_REFUSE_OTHER_NAMESPACES"_s, u"true"_s);
         process::SettingSource source(environment);
         StoreSettings stores;
-        QStringList warnings;
-        readStores(source, false, stores, warnings);
+        readStores(source, false, stores);
         QVERIFY(source.problems().join(u' ').contains("needs SB_KUBERNETES_NAMESPACES"_L1));
     }
 };

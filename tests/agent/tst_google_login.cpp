@@ -255,8 +255,7 @@ private Q_SLOTS:
                                          "{cluster_name: b, SB_GCP_PROJECT: b, SB_GCP_METADATA: "
                                          "true}]"));
         process::SettingSource source(shared);
-        QStringList warnings;
-        const auto stores = storesFromFile(source, shared, true, warnings);
+        const auto stores = storesFromFile(source, shared, true);
         QCOMPARE(source.problems(), QStringList());
         QCOMPARE(stores.at(0).types(), QStringList{u"gcp-sm"_s});
         QVERIFY(!stores.at(0).google.credentialsFile.isEmpty());

@@ -162,21 +162,6 @@ private Q_SLOTS:
         }
     }
 
-    void kubeconfigAcceptedByOlderAgentsLoadsWithWarnings()
-    {
-        QStringList warnings;
-        const auto access =
-            agent::accessFrom(configFor("{token: !s3cr3t x, token: s3cr3t}}\n---\n{users: s3cr3t",
-                                        "    server: s3cr3t\n"),
-                              &warnings);
-        QVERIFY2(access, access ? "" : qPrintable(access.error().message));
-        QVERIFY(access->token.view() == "x");
-        QCOMPARE(access->server, m_cluster->url());
-        QCOMPARE(warnings.size(), 4);
-        QVERIFY(warnings.first().contains(u"config, line 11: “server” appears twice"_s));
-        QVERIFY(!warnings.join(u' ').contains("s3cr3t"_L1));
-    }
-
     void kubeconfigErrorsNameTheCause_data()
     {
         QTest::addColumn<QByteArray>("user");
@@ -187,6 +172,8 @@ private Q_SLOTS:
                                         << ""_ba << u"has no token"_s;
         QTest::newRow("no verification")
             << token << "    insecure-skip-tls-verify: true\n"_ba << u"insecure-skip"_s;
+        QTest::newRow("a repeated key")
+            << token << "    server: s3cr3t\n"_ba << u"“server” appears twice"_s;
         QTest::newRow("a proxy") << token << "    proxy-url: x\n"_ba << u"SB_OUTBOUND_PROXY"_s;
         QTest::newRow("another user") << "{token: x, as: admin}"_ba
                                       << ""_ba << u"“as”"_s;

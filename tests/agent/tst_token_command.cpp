@@ -28,8 +28,7 @@ private:
         environment.insert(u"SB_GCP_TOKEN_COMMAND"_s, command);
         process::SettingSource source(environment);
         StoreSettings stores;
-        QStringList warnings;
-        readStores(source, false, stores, warnings);
+        readStores(source, false, stores);
         m_problems = source.problems().join(u'\n');
         return stores;
     }
@@ -106,8 +105,7 @@ private Q_SLOTS:
         environment.insert(u"GOOGLE_APPLICATION_CREDENTIALS"_s, u"/nonexistent"_s);
         environment.insert(u"AZURE_FEDERATED_TOKEN_FILE"_s, u"/nonexistent"_s);
         process::SettingSource source(environment);
-        QStringList warnings;
-        QCOMPARE(storesFromFile(source, environment, false, warnings).size(), 2U);
+        QCOMPARE(storesFromFile(source, environment, false).size(), 2U);
         QCOMPARE(source.problems(), QStringList());
     }
 };

@@ -184,60 +184,41 @@ private Q_SLOTS:
         QVERIFY2(first.error().message.endsWith("Unexpected comma outside brackets. Remove it."_L1),
                  qPrintable(first.error().message));
 
-        const QByteArray trailing = "{\"a\": \"x\"}\n,";
-        QVERIFY(!readYaml(trailing, YamlReading::Typed));
-        for (const YamlReading reading :
-             {YamlReading::Typed, YamlReading::Textual, YamlReading::Lenient}) {
-            const auto read = readYaml(trailing, reading);
-            const QString message = read ? read->warnings.at(0) : read.error().message;
-            QVERIFY2(message.startsWith("line 2"_L1), qPrintable(message));
-            QVERIFY(message.contains("comma outside"_L1) ||
-                    message.contains("must not be followed"_L1));
-            QVERIFY(!read || read->value[u"a"] == "x"_L1);
-        }
+        const auto trailing = readYaml("{\"a\": \"x\"}\n,", YamlReading::Typed);
+        QVERIFY(!trailing);
+        const QString message = trailing.error().message;
+        QVERIFY2(message.startsWith("line 2"_L1), qPrintable(message));
+        QVERIFY(message.contains("comma outside"_L1) ||
+                message.contains("must not be followed"_L1));
     }
 
-    void lenientModeReportsIgnoredContent_data()
+    void ambiguousContentIsRefused_data()
     {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<QString>("message");
         const auto row = [](const QByteArray &bytes, const QString &message) {
             QTest::newRow(bytes.constData()) << bytes << message;
         };
-        const QString rest = u" Everything from this line on is ignored."_s;
-        const QString second =
-            u"line 2: A second document (---) starts here. A file can contain only one."_s + rest;
-        row("a: x\na: y\n", u"line 2: “a” appears twice. The one on line 2 is ignored."_s);
+        row("a: x\na: y\n", u"line 2: “a” appears twice."_s);
         row("{\"a\": \"x\",\n\"a\": [1]}", u"line 2: “a” appears twice."_s);
-        row("a: x\n---\na: y\n", second);
-        row("a: x\n---\n[: \"", second);
-        row("  a: x\nb: y\n", u"Check its indentation."_s + rest);
-        row("a: !s3cret x", u"put the value in quotes. The word is ignored."_s);
-        row("a: x\nb: \"y\nc: z\n", u"line 2: The closing quote is missing. The rest of"_s);
+        row("a: x\n---\na: y\n", u"line 2: A second document (---) starts here."_s);
+        row("  a: x\nb: y\n", u"Check its indentation."_s);
+        row("a: !s3cret x", u"put the value in quotes."_s);
+        row("a: x\nb: \"y\nc: z\n", u"line 2: The closing quote is missing."_s);
         row("a: x\nb: {{ y }}\n", u"line 2: A key is missing or is not a string."_s);
         row("a: x\n\u00a0a: y\n", u"line 2: A key starts with a non-breaking space."_s);
         row("a: x\n<<: y\n", u"line 2: << requires an alias"_s);
     }
 
-    void lenientModeReportsIgnoredContent()
+    void ambiguousContentIsRefused()
     {
         QFETCH(const QByteArray, bytes);
         QFETCH(const QString, message);
-        QVERIFY(!readYaml(bytes, YamlReading::Typed));
-        QVERIFY(!readYaml(bytes, YamlReading::Textual));
-        const auto read = readYaml(bytes, YamlReading::Lenient);
-        QVERIFY2(read, read ? "" : qPrintable(read.error().message));
-        QCOMPARE(read->value[u"a"].toString(), u"x"_s);
-        QCOMPARE(read->warnings.size(), 1);
-        QVERIFY2(read->warnings[0].contains(message), qPrintable(read->warnings[0]));
-    }
-
-    void duplicateKeyReportsLineOfEffectiveValue()
-    {
-        const QByteArray text = "a:\n  b: x\n  b: y\na:\n  b: z\n";
-        const YamlFile first = readYaml(text, YamlReading::Lenient).value();
-        QCOMPARE(first.value[u"a"][u"b"].toString(), u"x"_s);
-        QCOMPARE(lineOf(first.lines, u"/a/b"_s), 2);
+        for (const YamlReading reading : {YamlReading::Typed, YamlReading::Textual}) {
+            const auto read = readYaml(bytes, reading);
+            QVERIFY(!read);
+            QVERIFY2(read.error().message.contains(message), qPrintable(read.error().message));
+        }
     }
 
     void valueUnderOverlongKeyGetsLineNumberOfAncestor()
@@ -302,24 +283,24 @@ private Q_SLOTS:
     void untypedModesKeepScalarsAsWritten()
     {
         const QJsonArray expected{u"a"_s, u"1.10"_s, u"true"_s, u"-0"_s, QJsonValue::Null};
-        for (const YamlReading reading : {YamlReading::Lenient, YamlReading::Literal}) {
+        for (const YamlReading reading : {YamlReading::Textual, YamlReading::Literal}) {
             QCOMPARE(readYaml("[\"a\", 1.10, true, -0, null]"_ba, reading).value().value, expected);
-            QCOMPARE(readYaml("- a\n- 1.10\n- !!binary true\n- -0\n- ~"_ba, reading).value().value,
+            QCOMPARE(readYaml("- a\n- 1.10\n- !!bool true\n- -0\n- ~"_ba, reading).value().value,
                      expected);
         }
         const QByteArray merging = "{<<: {a: 1}}";
-        QVERIFY(readYaml(merging, YamlReading::Lenient).value().value.toObject().contains(u"a"));
+        QVERIFY(readYaml(merging, YamlReading::Textual).value().value.toObject().contains(u"a"));
         QVERIFY(readYaml(merging, YamlReading::Literal).value().value.toObject().contains(u"<<"));
     }
 
     void aliasesCountTowardSizeAndDepthLimits()
     {
         const QByteArray text = "[&a [" + QByteArray(1000, 'x') + "], *a";
-        QVERIFY(readYaml(QByteArray(text + ']'), YamlReading::Lenient, 2048));
-        QVERIFY(!readYaml(QByteArray(text + ", *a]"), YamlReading::Lenient, 2048));
+        QVERIFY(readYaml(QByteArray(text + ']'), YamlReading::Textual, 2048));
+        QVERIFY(!readYaml(QByteArray(text + ", *a]"), YamlReading::Textual, 2048));
         const QByteArray deep = "[&a " + QByteArray(31, '[') + QByteArray(31, ']');
-        QVERIFY(readYaml(QByteArray(deep + ", *a]"), YamlReading::Lenient));
-        QVERIFY(!readYaml(QByteArray(deep + ", [*a]]"), YamlReading::Lenient));
+        QVERIFY(readYaml(QByteArray(deep + ", *a]"), YamlReading::Textual));
+        QVERIFY(!readYaml(QByteArray(deep + ", [*a]]"), YamlReading::Textual));
     }
 
     void randomInputYieldsValueOrErrorWithPosition()
@@ -332,7 +313,7 @@ private Q_SLOTS:
             QByteArray text;
             for (int count = 0; count <= round % 12; ++count)
                 text += signs[static_cast<qsizetype>(random() % 1000) % signs.size()];
-            for (const YamlReading reading : {YamlReading::Typed, YamlReading::Lenient}) {
+            for (const YamlReading reading : {YamlReading::Typed, YamlReading::Textual}) {
                 const auto read = readYaml(text, reading);
                 QVERIFY2(read || read.error().message.startsWith(u"line ") ||
                              read.error().message == u"The file is empty.",
