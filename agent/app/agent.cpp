@@ -300,10 +300,6 @@ QByteArray Agent::metricsText() const
 void Agent::noteStore(const QString &name, bool isWell)
 {
     m_metrics.setStore(name, isWell);
-    // Once every store gets jobs again, stop assuming that the server is too old for exclusions. It
-    // may be upgraded before the next fault occurs.
-    m_isWaitingForAllStores = m_isWaitingForAllStores && m_watch.isAnyPaused();
-    m_omitsExclusions = false;
     // The heartbeat timer only runs once the server has accepted this agent's key.
     if (!m_beat.isActive())
         return;
@@ -311,46 +307,28 @@ void Agent::noteStore(const QString &name, bool isWell)
     claimAfter(0ms);
 }
 
-/// Pauses claims until all stores accept jobs. Does nothing if they have recovered since the claim
-/// was sent, because no later signal would end the pause.
-void Agent::noteOldServer()
-{
-    m_isWaitingForAllStores = m_watch.isAnyPaused();
-}
-
 void Agent::claim()
 {
-    if (m_isStopping || m_isClaiming || m_isWaitingForAllStores || !m_watch.isAnyServing() ||
-        !m_lockFault.isEmpty() || m_running.size() >= m_config.concurrency)
+    if (m_isStopping || m_isClaiming || !m_watch.isAnyServing() || !m_lockFault.isEmpty() ||
+        m_running.size() >= m_config.concurrency)
         return;
     m_isClaiming = true;
     QElapsedTimer since;
     since.start();
-    const auto exclusions = m_omitsExclusions ? std::nullopt : std::optional(m_watch.leftOut());
-    QStringList leftOut;
-    for (const auto &[name, store] : m_stores) {
-        if (m_watch.isPaused(name))
-            leftOut.append(name);
-    }
-    m_api.claim(m_watch.isAnyFaulty() ? shortClaimWait : claimWait, exclusions, m_callContext.get(),
-                [this, leftOut, since](const ApiResult<std::optional<ClaimedJob>> &response) {
+    m_api.claim(m_watch.isAnyFaulty() ? shortClaimWait : claimWait, m_watch.leftOut(),
+                m_callContext.get(),
+                [this, since](const ApiResult<std::optional<ClaimedJob>> &response) {
                     m_isClaiming = false;
-                    handleClaim(response, leftOut, std::chrono::milliseconds(since.elapsed()));
+                    handleClaim(response, std::chrono::milliseconds(since.elapsed()));
                 });
 }
 
 void Agent::handleClaim(const ApiResult<std::optional<ClaimedJob>> &response,
-                        const QStringList &leftOut, std::chrono::milliseconds took)
+                        std::chrono::milliseconds took)
 {
     if (!response) {
         m_metrics.countClaim(u"error"_s);
         m_isReady = m_isReady && response.error().status != 401;
-        // A 400 means that the server rejects the exclusions, so it can't limit a claim to the
-        // working stores. Omit them, and wait until all stores accept jobs.
-        if (!m_omitsExclusions && response.error().status == 400) {
-            m_omitsExclusions = true;
-            noteOldServer();
-        }
         noteResponse(u"claim"_s, u"The server did not respond to the poll for new jobs."_s,
                      response.error());
         claimAfter(m_claimBackoff.next(response.error().error.retryAfterSeconds));
@@ -359,26 +337,17 @@ void Agent::handleClaim(const ApiResult<std::optional<ClaimedJob>> &response,
     m_claimBackoff.reset();
     m_metrics.countClaim(*response ? u"job"_s : u"idle"_s);
     if (*response) {
-        run(**response, leftOut);
+        run(**response);
         claimAfter(0ms);
         return;
     }
     claimAfter(took < noWait ? m_config.claimInterval : 0ms);
 }
 
-void Agent::run(const ClaimedJob &job, const QStringList &leftOut)
+void Agent::run(const ClaimedJob &job)
 {
     logJob(LogLevel::Info, u"claimed", job);
     auto *running = new RunningJob(m_jobContext, m_api, job);
-    // The server ignored our exclusions, so this job will be released again. The server fails a job
-    // after ten such releases, so stop claiming until all stores accept jobs.
-    if (leftOut.contains(running->store())) {
-        noteOldServer();
-        logJob(LogLevel::Warning,
-               u"The server version is too old to skip jobs for individual stores. The agent will "
-               u"not claim jobs until all of its stores are working.",
-               job);
-    }
     m_running.insert(running, true);
     m_metrics.setRunningJobs(static_cast<int>(m_running.size()));
     connect(running, &RunningJob::troubled, this,

@@ -70,11 +70,9 @@ private:
     void claim();
     void claimAfter(std::chrono::milliseconds pause);
     void handleClaim(const client::ApiResult<std::optional<client::ClaimedJob>> &response,
-                     const QStringList &leftOut, std::chrono::milliseconds took);
+                     std::chrono::milliseconds took);
     void noteStore(const QString &name, bool isWell);
-    void noteOldServer();
-    /// Starts the job. `leftOut` lists the stores that the claim asked the server to exclude.
-    void run(const client::ClaimedJob &job, const QStringList &leftOut);
+    void run(const client::ClaimedJob &job);
     void finish(RunningJob *running, JobOutcome outcome, const QString &error);
     void abandonAll();
     void noteResponse(const QString &call, const QString &message, const client::ApiError &error);
@@ -109,11 +107,6 @@ private:
     bool m_isBeating = false;
     bool m_isNextBeatDue = false;
     bool m_isClaiming = false;
-    /// True while claims are paused because the server ignores exclusions. They resume once all
-    /// stores accept jobs again.
-    bool m_isWaitingForAllStores = false;
-    /// True if the server rejects claims with exclusions, so we send them without any.
-    bool m_omitsExclusions = false;
     QHash<RunningJob *, bool> m_running;
     bool m_isReady = false;
     bool m_isStopping = false;

@@ -50,8 +50,6 @@ public:
     [[nodiscard]] client::LeftOut leftOut() const;
     /// True if the store gets no jobs at all.
     [[nodiscard]] bool isPaused(const QString &name) const;
-    /// True if any store gets no jobs at all.
-    [[nodiscard]] bool isAnyPaused() const;
     /// True if any store has a fault.
     [[nodiscard]] bool isAnyFaulty() const;
 

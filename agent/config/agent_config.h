@@ -40,8 +40,8 @@ struct AgentConfig : StoreSettings
     core::SecretBytes privateKey = {};
     QString privateKeyFile = {};
 
-    /// These two can only be set by command-line flags, because an older agent would ignore an
-    /// environment variable and run unlocked.
+    /// These two can only be set by command-line flags, because an agent that doesn't know a flag
+    /// refuses to start. It would ignore an unknown environment variable and run unlocked.
     QString lockFile = {};
     QString journalFile = {};
 

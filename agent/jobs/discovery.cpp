@@ -130,11 +130,6 @@ Result<void> report(const JobTools &tools, const client::JobClaim &claim,
         });
     if (posted)
         return {};
-    // Older servers reject an empty cluster name.
-    if (seen.clusterName.isEmpty() && posted.error().status == 400)
-        return failure(ErrorCode::InvalidValue, u"This server requires SB_CLUSTER_NAME to be set "
-                                                u"on the agent before it can list secrets. "_s +
-                                                    posted.error().toText());
     return failure(ErrorCode::Unavailable,
                    u"Could not report the secrets to the server. "_s + posted.error().toText());
 }

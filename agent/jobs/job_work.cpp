@@ -187,17 +187,6 @@ Result<void> recordWrite(const JobTools &tools, const ParsedJob &job,
     // The secret existed when the approvers or an earlier claim saw it, but it is gone now.
     if (!recorded && recorded.error().error.code == ErrorCode::WrongState)
         return failure(ErrorCode::InvalidValue, recorded.error().error.message);
-    // An older server doesn't have this endpoint. Renew the lease instead, which proves that we
-    // still hold the claim.
-    if (!recorded && recorded.error().status == 404) {
-        const auto renewed = callWithRetry<std::chrono::milliseconds>(
-            tools.random, stop, [&](QObject *context, ApiCallback<std::chrono::milliseconds> done) {
-                tools.api.renew(job.claim, context, std::move(done));
-            });
-        return renewed ? Result<void>()
-                       : Result<void>(serverRefusal(
-                             u"Could not renew the agent's claim on the job."_s, renewed));
-    }
     return recorded
                ? Result<void>()
                : Result<void>(serverRefusal(u"Could not record the secret's version."_s, recorded));

@@ -69,7 +69,7 @@ public:
         m_isServerAway = m_isServerAway || error.isServerAway();
         if (error.kind != client::ApiError::Kind::Refused || error.isTransient())
             bad(what, error.toText(), exit_codes::unavailable);
-        else if (!client::isMissingFeature(error))
+        else
             warn(what, error.toText());
     }
 

@@ -114,11 +114,8 @@ void noteSingleApprovers(Session &session, const QJsonArray &findings)
         if (!policy[u"enabled"].toBool() || found.contains(id) ||
             !needApproval.contains(policy[u"workflow_id"].toString()))
             continue;
-        auto response = session.tryGet(contract::pathOf(routes::policyApprovers, {id}));
-        // Older servers do not have this route.
-        if (!response && response.error().status == 404)
-            continue;
-        const QJsonArray people = session.orStop(std::move(response)).value.toArray();
+        const QJsonArray people =
+            session.get(contract::pathOf(routes::policyApprovers, {id})).value.toArray();
         if (people.size() == 1)
             printLintNote(terminalSafe(
                 u"Only %1 can approve requests under the rule “%2”, so requests will be delayed "
@@ -131,12 +128,9 @@ void noteSingleApprovers(Session &session, const QJsonArray &findings)
 /// that notify nobody. These aren't necessarily mistakes, so they don't affect the exit code.
 void printLintNotes(Session &session)
 {
-    auto response =
-        session.tryGet(contract::pathOf(routes::policiesLint), {{u"notes"_s, u"true"_s}});
-    // Older servers reject the parameter. They have no default mounts to report on anyway.
-    if (!response && response.error().status == 400)
-        return;
-    for (const QJsonValue &note : session.orStop(std::move(response)).value.toArray())
+    const auto notes =
+        session.get(contract::pathOf(routes::policiesLint), {{u"notes"_s, u"true"_s}});
+    for (const QJsonValue &note : notes.value.toArray())
         printLintNote(terminalSafe(note[u"detail"].toString()));
 }
 
@@ -180,8 +174,7 @@ int simulate(Session &session, const Invocation &typed)
     if (!config.isEmpty())
         body.insert(u"target_provider_config"_s, config);
     session.requireLogin();
-    if (given.has(u"--store"_s) && given.value(u"--store"_s).isEmpty() &&
-        session.hasFeature(u"/unnamed_store"_s))
+    if (given.has(u"--store"_s) && given.value(u"--store"_s).isEmpty())
         body.insert(u"unnamed_store"_s, true);
     const auto simulated = withProjectId(session, body);
     const auto response = session.post(contract::pathOf(routes::policiesSimulate),

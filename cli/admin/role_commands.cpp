@@ -124,14 +124,12 @@ int setPermissions(Session &session, const Invocation &given)
     return reportChange(session, message, role, u"set"_s);
 }
 
-void writeGrantEnd(JsonWriter &json, const Session &session, const QString &until)
+void writeGrantEnd(JsonWriter &json, const QString &until)
 {
     if (until != "never"_L1)
         json.field(u"ends_at", orStop(api::grantEndFromText(until, QDateTime::currentDateTime())),
                    codec::TimeFormat::Tn);
-    // For `never`, send `never_ends` only if the server supports it. On other servers, grants never
-    // expire anyway.
-    else if (session.hasFeature(u"/never_ends"_s))
+    else
         json.field(u"never_ends", true);
 }
 
@@ -142,7 +140,7 @@ int addGrant(Session &session, const Invocation &given)
     JsonWriter json;
     json.beginObject();
     if (given.has(u"--until"_s))
-        writeGrantEnd(json, session, given.value(u"--until"_s));
+        writeGrantEnd(json, given.value(u"--until"_s));
     const auto scope = withProjectId(session, pairs);
     const auto user = lookUpUser(session, given.argument(holderName));
     const auto role = findRole(session, given);

@@ -10,7 +10,6 @@
 #include "shared/api/name_erasure.h"
 #include "shared/api/user.h"
 #include "shared/client/report_api.h"
-#include "shared/client/server_features.h"
 #include "shared/codec/json_writer.h"
 #include "shared/contract/routes.h"
 #include "shared/core/uuid_text.h"
@@ -95,8 +94,7 @@ int setPassword(Session &session, const Invocation &given)
         user, u"set"_s, u"set; it must be changed at the next login"_s);
 }
 
-/// Returns a message that says how many values the user knows and what to do next. Returns an empty
-/// string if the server is too old.
+/// Returns a message that says how many values the user knows and what to do next.
 QString knownValuesAdvice(const Session &session, const QString &id, const QString &name,
                           const QJsonArray &ownPermissions)
 {
@@ -109,8 +107,6 @@ QString knownValuesAdvice(const Session &session, const QString &id, const QStri
     const client::ReportApi reports(session.api());
     const auto report =
         session.tryCall(reports.knownValues, {{contract::query_names::userId, id}}, {.limit = 1});
-    if (!report && client::isMissingFeature(report.error()))
-        return {};
     if (!report || !report->summary)
         return u"Could not count the values this user knows. To list them: "_s + command;
     const api::KnownValueSummary &summary = *report->summary;

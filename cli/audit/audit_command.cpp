@@ -42,17 +42,14 @@ int audit(Session &session, const Invocation &given)
     // for exactly those steps.
     const bool isNarrow = given.has(u"--action"_s) || given.has(u"--actor"_s) ||
                           given.has(u"--resource"_s) || given.has(u"--correlation-id"_s);
-    if (!isNarrow && !isForPrograms(session) &&
-        session.hasFeature(contract::query_names::withoutJobSteps)) {
+    if (!isNarrow && !isForPrograms(session)) {
         filters.emplace_back(contract::query_names::withoutJobSteps, u"true"_s);
         printNote(
             u"This list omits routine agent steps. Run “sbctl audit export” to get all events."_s);
     }
     const auto page =
         session.get(contract::pathOf(contract::routes::auditEvents), pageQuery(given, filters));
-    // Servers before version 0.6.0 don't describe events in `text`, so they get the plain table
-    // below.
-    if (const auto width = terminalWidth(); width && page.value[0][u"text"].isString()) {
+    if (const auto width = terminalWidth()) {
         constexpr int roomForActions = 140;
         return showPage(session, page,
                         {{u"AT"_s, u"occurred_at"_s},
@@ -70,7 +67,6 @@ int audit(Session &session, const Invocation &given)
                      {u"STATUS"_s, u"status"_s},
                      {u"WHO"_s, u"actor_display"_s, Shown::InPipes},
                      {u"ACTOR"_s, u"actor"_s, Shown::InPipes},
-                     {u"WHO"_s, u"actor_display|actor"_s, Shown::AtTerminal},
                      {u"RESOURCE"_s, u"resource"_s},
                      {u"MORE"_s, u"metadata"_s}});
 }

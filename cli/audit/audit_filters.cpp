@@ -66,15 +66,10 @@ std::vector<QJsonValue> actorsNamed(const QJsonArray &all, const QString &text)
 }
 
 /// Returns everyone who has caused an event. Auditors can read this list, even though they can't
-/// list users. Returns an empty list on a version 0.1.0 server, which lacks the route.
+/// list users.
 QJsonArray fetchActors(Session &session)
 {
-    const QString path = contract::pathOf(contract::routes::auditActors);
-    const auto probe = session.tryGet(path, {{names::limit, u"1"_s}});
-    if (!probe && probe.error().status == 404)
-        return {};
-    (void)session.orStop(probe);
-    return fetchAll(session, path);
+    return fetchAll(session, contract::pathOf(contract::routes::auditActors));
 }
 
 /// Converts `type:name` to `type:id`. A bare email address refers to a user. Other strings, such as

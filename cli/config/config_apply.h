@@ -28,9 +28,9 @@ struct ApplyRules
 [[nodiscard]] int applyTogether(Session &session, const ConfigState &state,
                                 const std::vector<ConfigStep> &steps, const ApplyRules &rules);
 
-/// Applies the steps one at a time, for older servers and for plans that are too large for one
-/// call. Stops at the first step that fails and prints why. A second run continues with the
-/// remaining steps. Returns the exit code.
+/// Applies the steps one at a time, for plans that are too large for one call. Stops at the first
+/// step that fails and prints why. A second run continues with the remaining steps. Returns the
+/// exit code.
 [[nodiscard]] int applySteps(Session &session, ConfigState &state,
                              const std::vector<ConfigStep> &steps, const ApplyRules &rules);
 

@@ -97,11 +97,6 @@ StepCall changeOf(const ConfigState &state, const ConfigStep &step)
     QJsonObject after = state.toServer(step.object, step.after);
     if (step.object == StepObject::Grant)
         return creationOf(state, step);
-    // If the description is unchanged, use the permissions route, which is the only way to edit a
-    // role on servers before 0.6.0.
-    if (step.object == StepObject::Role &&
-        step.before.value("description"_L1) == step.after.value("description"_L1))
-        return replacing(routes::rolePermissions, id, u"permissions"_s, after);
     if (step.object == StepObject::Store)
         return replacing(routes::storeDiscovery, id, u"auto_discover"_s, after);
     if (step.before.value("watch"_L1) != step.after.value("watch"_L1))

@@ -107,7 +107,6 @@ Proposal propose(Session &session, const Invocation &given, bool isReviewed)
         state.requireFullView();
     if (source.document().stores)
         state.fetchStores(session);
-    state.requireFeatures(session, source.document());
     source.rename(state.named(source.document()));
     ConfigPlan plan = planOf(
         state.document(), source.document(),
@@ -195,8 +194,8 @@ QString weakeningText(const Proposal &proposal)
     const std::optional<api::Effect> &effect = proposal.review.effect;
     if (!effect)
         return u"The server cannot determine whether these changes weaken rules. This check "
-               u"requires server version 0.5.0 or later and permission to make all of the "
-               u"changes. If you have many changes, apply them in smaller batches."_s;
+               u"requires permission to make all of the changes. If you have many changes, apply "
+               u"them in smaller batches."_s;
     return effect->isMixed ? u"These changes replace approvers or relax a requirement, which "
                              u"counts as weakening a rule."_s
                            : u"These changes weaken rules."_s;
@@ -374,16 +373,6 @@ int diff(Session &session, const Invocation &given)
     return proposal.steps.empty() ? proposal.exitCode() : exit_codes::refused;
 }
 
-/// Returns why the server can't save the plan in one call, or an empty string if it can.
-QString whyStepByStep(const Session &session, const Proposal &proposal)
-{
-    if (!session.hasFeature(QString::fromLatin1(contract::routes::apply)))
-        return u"This server is older than version 0.6.0."_s;
-    return proposal.review.checkedSteps < proposal.steps.size()
-               ? u"The server cannot save this many changes at once."_s
-               : QString();
-}
-
 int carryOut(Session &session, Proposal &proposal, bool isTogether, bool failIfWeaker)
 {
     const bool isJson = session.form() == OutputForm::Json;
@@ -448,13 +437,14 @@ int apply(Session &session, const Invocation &given)
         showReview(proposal);
     else
         show(session, proposal);
-    const QString obstacle = whyStepByStep(session, proposal);
-    if (!obstacle.isEmpty())
-        printLine(u"Warning: %1 sbctl will apply the changes one at a time. Requests created in "
-                  u"the meantime may get weaker rules, and if a step fails, earlier steps are not "
-                  u"rolled back."_s.arg(obstacle));
+    const bool isTogether = proposal.review.checkedSteps >= proposal.steps.size();
+    if (!isTogether)
+        printLine(
+            u"Warning: The server cannot save this many changes at once. sbctl will apply the "
+            u"changes one at a time. Requests created in the meantime may get weaker rules, "
+            u"and if a step fails, earlier steps are not rolled back."_s);
     confirm(given, {.question = u"Apply these changes?"_s});
-    return carryOut(session, proposal, obstacle.isEmpty(), !allowsWeaker);
+    return carryOut(session, proposal, isTogether, !allowsWeaker);
 }
 
 std::vector<Option> planOptions()

@@ -547,18 +547,6 @@ QStringList memberNames(StepObject kind)
     return namesOf(membersOf(kind));
 }
 
-QJsonObject laterMembers(StepObject kind, const QJsonObject &response)
-{
-    QJsonObject later;
-    for (const Member &member : membersOf(kind)) {
-        const bool isAlwaysThere = member.byDefault.isDouble() || member.byDefault.isBool() ||
-                                   member.form == ValueForm::Groups;
-        if (isAlwaysThere && !response.contains(member.name))
-            later.insert(member.name, member.defaultIn(response));
-    }
-    return later;
-}
-
 QJsonObject completeWatch(QJsonObject watch)
 {
     for (const Member &member : watchMembers()) {

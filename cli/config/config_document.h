@@ -55,9 +55,6 @@ struct ConfigSection
 [[nodiscard]] QJsonObject withoutDefaults(StepObject kind, const QJsonObject &object);
 /// Returns the keys that the object can have in a file.
 [[nodiscard]] QStringList memberNames(StepObject kind);
-/// Returns the members that are missing from `response` because the server is too old to know them,
-/// with their default values. That server would reject them in a request.
-[[nodiscard]] QJsonObject laterMembers(StepObject kind, const QJsonObject &response);
 /// Fills in the missing members of an environment's watch, and sorts its channels. An empty object
 /// results in a watch that is turned off.
 [[nodiscard]] QJsonObject completeWatch(QJsonObject watch);

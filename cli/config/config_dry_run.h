@@ -22,7 +22,7 @@ struct DryRunResult
     /// What the policy lint would report afterwards. Absent if the caller may not run it.
     std::optional<std::vector<api::LintFinding>> findings = {};
     /// The combined effect of all steps that were tried and allowed. Absent if the server ran out
-    /// of time or is too old.
+    /// of time.
     std::optional<api::Effect> effect = {};
     /// Absent in the same cases as `effect`, or if no step removes anything.
     std::optional<std::vector<api::AccessLoss>> losses = {};
@@ -30,7 +30,7 @@ struct DryRunResult
     std::optional<std::vector<api::PolicyTie>> policyTies = {};
 };
 
-/// Tries the steps without changing anything. A server that predates dry runs tries none of them.
+/// Tries the steps without changing anything.
 [[nodiscard]] DryRunResult trySteps(Session &session, const ConfigState &state,
                                     const std::vector<ConfigStep> &steps, bool wantsTies);
 

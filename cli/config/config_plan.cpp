@@ -3,8 +3,6 @@
 #include "cli/admin/workflow_roles.h"
 #include "cli/config/channel_urls.h"
 #include "cli/config/config_grants.h"
-#include "shared/client/server_features.h"
-#include "shared/contract/routes.h"
 #include "shared/core/clock.h"
 #include "shared/core/timestamp_text.h"
 
@@ -195,9 +193,6 @@ public:
         planStores();
         planGrants(StepObject::Grant, m_current.grants, m_wanted.grants);
         planGrants(StepObject::GroupRole, m_current.groupRoles, m_wanted.groupRoles);
-        if (m_wanted.groupRoles && !m_current.groupRoles && m_current.grants)
-            fault(StepObject::GroupRole, {}, {},
-                  client::missingFeatureText(contract::pathOf(contract::routes::groupRoles)));
         // Add the changes that have to wait until no policy refers to their object anymore.
         m_steps.append_range(m_late);
         planDeletions();

@@ -27,7 +27,7 @@ struct Review
     std::vector<ConfigFinding> warnings = {};
     /// Keyed by step index.
     std::map<std::size_t, Denial> denied = {};
-    /// Number of steps that the server has checked. An older server checks none.
+    /// Number of steps that the server has checked.
     std::size_t checkedSteps = 0;
     /// Only set if the server tried every step that can change rules, and found no errors.
     std::optional<api::Effect> effect = {};

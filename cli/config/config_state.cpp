@@ -63,29 +63,6 @@ QJsonArray targetsTo(const QJsonArray &wanted)
     return targets;
 }
 
-/// Returns each environment's type, keyed by project name and environment name.
-std::map<QStringList, QString> environmentTypesIn(const ConfigDocument &document)
-{
-    std::map<QStringList, QString> types;
-    for (const QJsonValue &project : document.projects.value_or(QJsonArray())) {
-        for (const QJsonValue &one : project["environments"_L1].toArray())
-            types[{project["name"_L1].toString(), one["name"_L1].toString()}] =
-                one["type"_L1].toString();
-    }
-    return types;
-}
-
-bool watchesAnEnvironment(const ConfigDocument &document)
-{
-    for (const QJsonValue &project : document.projects.value_or(QJsonArray())) {
-        for (const QJsonValue &one : project["environments"_L1].toArray()) {
-            if (withoutDefaults(StepObject::Environment, one.toObject()).contains("watch"_L1))
-                return true;
-        }
-    }
-    return false;
-}
-
 } // namespace
 
 QString ConfigState::idOf(StepObject object, const QString &name) const
@@ -106,8 +83,6 @@ void ConfigState::remember(StepObject object, const QString &name, const QString
 
 void ConfigState::rememberAll(StepObject object, const QJsonArray &list)
 {
-    if (!list.isEmpty())
-        m_later[object] = laterMembers(object, list.first().toObject()).keys();
     for (const QJsonValue &value : list) {
         const QJsonObject one = value.toObject();
         const QString name = one.value("name"_L1).toString();
@@ -174,35 +149,8 @@ ConfigDocument ConfigState::named(ConfigDocument wanted) const
     return spelledAsIn(m_document, std::move(wanted));
 }
 
-void ConfigState::requireFeatures(const Session &session, const ConfigDocument &wanted) const
+QJsonObject ConfigState::fromServer(StepObject object, const QJsonObject &given) const
 {
-    for (const QJsonValue &workflow : wanted.workflows.value_or(QJsonArray())) {
-        for (const QString &key : withoutDefaults(StepObject::Workflow, workflow.toObject()).keys())
-            session.requireFeature(u'/' + key + (key.endsWith("_role"_L1) ? u"_id"_s : QString()));
-    }
-    for (const auto *list : {&wanted.grants, &wanted.groupRoles, &wanted.policies}) {
-        const QString rules = list == &wanted.policies ? u"selector"_s : u"scope"_s;
-        for (const QJsonValue &one : list->value_or(QJsonArray())) {
-            if (core::timestampFromText(one["until"_L1].toString()))
-                session.requireFeature(u"/ends_at"_s);
-            for (const QString &key : one[rules].toObject().keys())
-                session.requireFeature(u"/%1/%2"_s.arg(rules, key));
-        }
-    }
-    if (watchesAnEnvironment(wanted))
-        session.requireFeature(QString::fromLatin1(routes::environmentWatch));
-    const auto types = environmentTypesIn(m_document);
-    for (const auto &[names, type] : environmentTypesIn(wanted)) {
-        if (const auto now = types.find(names); now != types.end() && now->second != type)
-            session.requireFeature(QString::fromLatin1(routes::environmentType));
-    }
-}
-
-QJsonObject ConfigState::fromServer(StepObject object, QJsonObject given) const
-{
-    const QJsonObject later = laterMembers(object, given);
-    for (auto member = later.begin(); member != later.end(); ++member)
-        given.insert(member.key(), member.value());
     switch (object) {
     case StepObject::Role:
     case StepObject::Store:
@@ -248,13 +196,6 @@ QJsonObject ConfigState::fromServer(StepObject object, QJsonObject given) const
 QJsonObject ConfigState::toServer(StepObject object, const QJsonObject &wanted) const
 {
     QJsonObject sent = withoutEmpty(wanted);
-    const auto later = m_later.find(object);
-    for (const QString &name : later == m_later.end() ? QStringList() : later->second) {
-        QJsonObject others = sent;
-        others.remove(name);
-        if (sent.value(name) == laterMembers(object, others).value(name))
-            sent.remove(name);
-    }
     switch (object) {
     case StepObject::Workflow:
         return withRoleIds(sent,
@@ -421,11 +362,6 @@ void ConfigState::fetchGrants(Session &session)
 
 void ConfigState::fetchGroupRoles(Session &session)
 {
-    // Older servers do not have this route.
-    const auto probe = session.tryGet(contract::pathOf(routes::groupRoles), {{u"limit"_s, u"1"_s}});
-    if (!probe && probe.error().status == 404)
-        return;
-    (void)session.orStop(probe);
     const auto roles = fetchAll(session, contract::pathOf(routes::groupRoles));
     std::map<QString, QJsonObject> all;
     for (const QJsonValue &one : roles) {

@@ -63,16 +63,12 @@ public:
     /// aliases become names, and accents use the server's Unicode form.
     [[nodiscard]] ConfigDocument named(ConfigDocument wanted) const;
 
-    /// Ends the command if the server is too old for any part of the file, so that the file isn't
-    /// only partly applied.
-    void requireFeatures(const Session &session, const ConfigDocument &wanted) const;
-
     /// Returns the object's ID, or an empty string if it's unknown.
     [[nodiscard]] QString idOf(StepObject object, const QString &name) const;
     void remember(StepObject object, const QString &name, const QString &id);
 
     /// Converts an object from the server to the file format, which steps also use.
-    [[nodiscard]] QJsonObject fromServer(StepObject object, QJsonObject given) const;
+    [[nodiscard]] QJsonObject fromServer(StepObject object, const QJsonObject &given) const;
     /// Converts a step's object to a request body, replacing names with IDs.
     [[nodiscard]] QJsonObject toServer(StepObject object, const QJsonObject &wanted) const;
 
@@ -104,8 +100,6 @@ private:
     QMap<QString, QString> m_storeAliases;
     /// Maps user IDs to email addresses.
     QHash<QString, QString> m_emails;
-    /// For each kind of object, the members that this server is too old to support.
-    std::map<StepObject, QStringList> m_later;
 };
 
 } // namespace sb::cli

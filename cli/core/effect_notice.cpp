@@ -59,11 +59,7 @@ QStringList lossesOfChange(Session &session, const QByteArray &method, const QSt
 api::DryRun tryChange(Session &session, const QByteArray &method, const QString &path,
                       const QJsonObject &body)
 {
-    auto response = sendDryRun(session, method, path, body);
-    // Older servers don't support dry runs, or not for this call.
-    if (!response && (response.error().status == 404 || response.error().status == 422))
-        return {};
-    const auto tried = session.orStop(std::move(response));
+    const auto tried = session.orStop(sendDryRun(session, method, path, body));
     if (!tried.document)
         return {};
     return orStop(api::objectFrom<api::DryRun>(tried.document->root()), exit_codes::refused);

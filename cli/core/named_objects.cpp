@@ -305,7 +305,6 @@ QString lookUpAskingRequest(Session &session, const QString &text)
     // A shorter prefix could also match a different request.
     constexpr qsizetype listedIdPart = 8;
     if (text.size() >= listedIdPart && !core::uuidFromText(text)) {
-        // Older servers do not have this list.
         const auto wanted = session.tryGet(contract::pathOf(contract::routes::wantedValues));
         if (!wanted && wanted.error().isForeign())
             throw Stop{session.reportError(wanted.error())};

@@ -48,13 +48,6 @@ QJsonArray spellingCandidates(Session &session, const QString &path)
     return {};
 }
 
-/// Returns the secret's name. Falls back to its path, because servers up to version 0.4.0 don't
-/// send a name.
-QString nameForAdvice(const QJsonValue &secret)
-{
-    return secret[u"secret_name"].toString(secret[u"secret_ref"].toString());
-}
-
 } // namespace
 
 QString nearSecretsText(Session &session, const QString &name)
@@ -69,13 +62,13 @@ QString nearSecretsText(Session &session, const QString &name)
     for (const QJsonValue secret : secretsForAdvice(
              session,
              {{query::search, plain}, {query::withKeys, u"true"_s}, {query::status, u"present"_s}}))
-        names.append(core::quoted(nameForAdvice(secret)));
+        names.append(core::quoted(secret[u"secret_name"].toString()));
     if (names.size() > maxNamed)
         names = names.first(maxNamed) << u"another secret (see “sbctl secrets”)"_s;
     if (!names.isEmpty())
         return terminalSafe(u" Did you mean %1?"_s.arg(core::alternatives(names)));
     for (const QJsonValue secret : spellingCandidates(session, parts.path))
-        names << nameForAdvice(secret) << secret[u"secret_ref"].toString();
+        names << secret[u"secret_name"].toString() << secret[u"secret_ref"].toString();
     // Vault's API paths have `data/` after the mount, so try the name without it.
     if (const QString rest = plain.section(u'/', 1);
         plain.startsWith("data/"_L1) && names.contains(rest))

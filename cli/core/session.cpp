@@ -130,19 +130,6 @@ void Session::confirmLogin()
     (void)get(contract::pathOf(contract::routes::me));
 }
 
-bool Session::hasFeature(const QString &name) const
-{
-    return client::await<bool>(
-               [&](QObject *context, auto done) { m_api.features().has(name, context, done); })
-        .value_or(true);
-}
-
-void Session::requireFeature(const QString &name) const
-{
-    if (!hasFeature(name))
-        stop(client::missingFeatureText(name), exit_codes::refused);
-}
-
 ApiResult<JsonResponse> Session::tryGet(const QString &path, const client::Query &query)
 {
     return waitWithRetry<JsonResponse>(
@@ -214,10 +201,6 @@ int Session::reportError(const client::ApiError &error) const
 
 int Session::reportCause(const client::ApiError &error) const
 {
-    if (client::isMissingFeature(error)) {
-        printError(error.error.message);
-        return exit_codes::refused;
-    }
     // Include the code, so that scripts can match it and users can look it up in docs/errors.md.
     const QString code = error.codeName.isEmpty() ? QString() : u" (%1)"_s.arg(error.codeName);
     printError(terminalSafe(textFor(error.error) + code));

@@ -109,14 +109,6 @@ public:
     /// type a secret only to learn that their session has ended.
     void confirmLogin();
 
-    /// Returns whether the server supports a feature. See client::ServerFeatures::has for `name`.
-    /// Most commands need neither this nor requireFeature(), because a refused call's error already
-    /// says that the server is too old.
-    [[nodiscard]] bool hasFeature(const QString &name) const;
-    /// Ends the command if the server is too old for a feature. Call this before prompting or
-    /// changing anything.
-    void requireFeature(const QString &name) const;
-
     /// Runs `start(context, callback)` and waits for the result. `start` may run twice.
     template <typename T, typename Start>
     [[nodiscard]] client::ApiResult<T> wait(Start &&start) const

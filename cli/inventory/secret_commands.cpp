@@ -16,7 +16,6 @@
 #include "shared/api/request_text.h"
 #include "shared/codec/json_writer.h"
 #include "shared/contract/routes.h"
-#include "shared/core/clock.h"
 #include "shared/core/timestamp_text.h"
 #include "shared/core/uuid_text.h"
 
@@ -46,8 +45,7 @@ std::vector<Column> secretListColumns()
             {u"STATUS"_s, u"status"_s, InPipes},
             {u"VERSION"_s, u"version"_s, InPipes},
             {u"LAST SEEN"_s, u"last_seen_at"_s, InPipes},
-            {u"STORE"_s, u"store_text"_s, AtTerminal},
-            {u"SECRET"_s, u"secret_name|secret_ref"_s, AtTerminal},
+            {u"SECRET"_s, u"secret_name"_s, AtTerminal},
             {u"MATCHING KEYS"_s, u"matching_keys"_s, AtTerminal},
             {u"STATE"_s, u"detail"_s, AtTerminal},
             {u"ENVIRONMENT"_s, u"environment_text"_s, AtWideTerminal},
@@ -61,19 +59,6 @@ QJsonObject listedSecretForPeople(QJsonObject fields)
     place.removeAll(QString());
     fields[u"environment_text"] = place.join(u'/');
     fields[u"detail"] = tagsText(secret.tags);
-    if (!secret.secretName.isEmpty())
-        return fields;
-    // Servers up to version 0.4.0 send neither a name nor tags.
-    QStringList state{secret.status.text()};
-    if (secret.dueAt)
-        state.append(u"due "_s + relativeTime(*secret.dueAt, core::SystemClock().now()));
-    if (secret.changedOutsideAt)
-        state.append(u"changed outside"_s);
-    fields[u"detail"] = state.join(u", "_s);
-    fields[u"store_text"] = u"%1 %2 %3"_s
-                                .arg(secret.providerType, secret.clusterName,
-                                     secret.providerConfig.value("kvMount"_L1).toString())
-                                .simplified();
     return fields;
 }
 
@@ -86,8 +71,7 @@ void printWatchNote(const QJsonValue &response)
 void printWhatIsNotWatched(Session &session)
 {
     session.requireLogin();
-    if (const QString path = contract::pathOf(routes::secretsSummary); session.hasFeature(path))
-        printWatchNote(session.get(path).value);
+    printWatchNote(session.get(contract::pathOf(routes::secretsSummary)).value);
 }
 
 /// Wraps the `list` command to put what needs attention first. At a terminal, it starts with a
@@ -102,13 +86,12 @@ Command withUrgentFirst(Command list)
         session.requireLogin();
         const bool isWholeList =
             std::ranges::none_of(filters, [&](const Option &one) { return given.has(one.name); });
-        if (isWholeList && session.hasFeature(contract::pathOf(routes::secretsSummary))) {
+        if (isWholeList) {
             const QJsonValue summary = session.get(contract::pathOf(routes::secretsSummary)).value;
             if (const QString text = summary[u"text"].toString(); !text.isEmpty())
                 print(terminalSafe(text) + u'\n');
         }
-        if (given.has(u"--due-within"_s) && !given.has(u"--sort"_s) &&
-            session.hasFeature(names::sort))
+        if (given.has(u"--due-within"_s) && !given.has(u"--sort"_s))
             given.options.insert(u"--sort"_s, QStringList{u"due"_s});
         return run(session, given);
     };
@@ -321,8 +304,8 @@ int showDiscoveryResult(Session &session, const QJsonValue &job)
             job[u"status"] == "expired"_L1 ? u"Discovery expired. "_s : u"Discovery failed. "_s;
         stop((end + (error.isEmpty() ? note : error)).trimmed(), exit_codes::refused);
     }
-    // Older servers don't send a result, so fall back to the agent's note. If there is a result,
-    // the note mostly repeats it, so only add the note to explain why a location was skipped.
+    // The agent's note mostly repeats the result, so only add it to explain why a location was
+    // skipped.
     QString result = terminalSafe(job[u"result"][u"text"].toString());
     if (result.isEmpty())
         result = note.isEmpty() ? u"Discovery finished."_s : note;
@@ -340,8 +323,6 @@ int showDiscoveryResult(Session &session, const QJsonValue &job)
 /// in all other cases.
 QString agentOfUnnamedStore(Session &session, const QString &type)
 {
-    if (!session.hasFeature(contract::pathOf(routes::stores)))
-        return {};
     std::vector<api::Store> stores = fetchStores(session);
     std::erase_if(stores, [&](const api::Store &store) { return store.providerType != type; });
     const auto unnamed = std::ranges::find(stores, QString(), &api::Store::name);

@@ -187,13 +187,8 @@ int showHistory(Session &session, const QJsonValue &entries)
 
 int showSecret(Session &session, const QString &id)
 {
-    auto response = session.tryPost(contract::pathOf(routes::secretRefresh, {id}));
-    if (!response && client::isMissingFeature(response.error())) {
-        const QJsonValue discovered = session.get(contract::pathOf(routes::secret, {id})).value;
-        printNote(response.error().error.message);
-        return session.showObject(discovered, columnsOf<api::DiscoveredSecret>());
-    }
-    QJsonValue details = session.orStop(std::move(response)).value;
+    QJsonValue details =
+        session.orStop(session.tryPost(contract::pathOf(routes::secretRefresh, {id}))).value;
     const QDeadlineTimer end(maxWaitForKeys);
     while (details[u"is_refreshing"].toBool() && pausesForKeys(end))
         details = session.get(contract::pathOf(routes::secretDetails, {id})).value;

@@ -85,9 +85,8 @@ int listStores(Session &session, const Invocation &)
         QJsonObject row = store.source;
         if (isForPeople && store.name.isEmpty())
             row[u"name"] = u"(no name)"_s;
-        // Older servers don't report an interval.
         if (isForPeople && !store.discoverEverySeconds)
-            row[u"discover_every_seconds"] = store.autoDiscover ? u"1 h"_s : u"off"_s;
+            row[u"discover_every_seconds"] = u"off"_s;
         rows.append(row);
         for (const QString &note :
              {store.trouble, store.nameNote, mountAdvice(store), store.discoveryNote,
@@ -187,9 +186,6 @@ int setStoreDiscovery(Session &session, const Invocation &given)
     if (hasInterval)
         body.insert(u"discover_interval_seconds"_s, storeIntervalFrom(given));
     const api::Store store = namedStore(session, given);
-    // An older server would ignore the interval.
-    if (hasInterval)
-        session.requireFeature(u"/discover_interval_seconds"_s);
     const QJsonObject changed = replaceObject(
         session, contract::pathOf(contract::routes::storeDiscovery, store.id), body, {});
     QString text = u"Automatic discovery is %2 for store %1."_s.arg(storeTitle(store),

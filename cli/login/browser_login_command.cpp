@@ -122,12 +122,7 @@ std::vector<Option> browserLoginOptions()
 
 LoginSession logInWithBrowser(Session &session, const Invocation &given)
 {
-    auto methods = session.tryGet(contract::pathOf(contract::routes::authMethods));
-    // Older servers don't have this route. A wrong server URL also returns a 404, but then the
-    // server's version is unknown, so `isOld` is false and the error is reported.
-    const bool isOld = !methods && methods.error().status == 404 &&
-                       !session.hasFeature(QLatin1StringView(contract::routes::userIdentity));
-    const QJsonValue known = isOld ? QJsonValue() : session.orStop(std::move(methods)).value;
+    const QJsonValue known = session.get(contract::pathOf(contract::routes::authMethods)).value;
     if (known["identity_provider"_L1].isUndefined())
         stop(u"%1 does not support login through an identity provider. Run this instead: sbctl "
              u"login <email>"_s.arg(session.server().toDisplayString()),

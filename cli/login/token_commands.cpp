@@ -39,9 +39,7 @@ std::chrono::seconds lifetimeFrom(const Invocation &given)
 void printPermissions(const codec::JsonNode &made)
 {
     const auto permissions = made.member(u"permissions");
-    // Servers up to version 0.2.0 create tokens that always have the user's current permissions.
-    const auto all = made.member(u"all_permissions");
-    if (!permissions || (all && all->toQJson().toBool()))
+    if (!permissions)
         return;
     QStringList names;
     for (const codec::JsonNode &permission : permissions->elements())

@@ -123,10 +123,8 @@ QStringList tagsOfRow(const RequestRow &row)
 QString laterTagOf(const api::AccessRequest &request)
 {
     const api::RequestSummary summary = request.summary.value_or(api::RequestSummary());
-    const auto tag = std::ranges::find_if(summary.tags, [](const api::RequestTag &each) {
-        // Servers before 0.8.0 send no code.
-        return (each.code.isEmpty() ? each.text : each.code) == "later"_L1;
-    });
+    const auto tag = std::ranges::find_if(
+        summary.tags, [](const api::RequestTag &each) { return each.code == "later"_L1; });
     return tag == summary.tags.end() ? QString() : u"[%1]"_s.arg(terminalSafe(tag->text));
 }
 
@@ -224,8 +222,7 @@ void printOwnTasks(Session &session)
     const auto wanted = session.tryGet(contract::pathOf(contract::routes::wantedValues));
     if (wanted && !wanted->value.toArray().isEmpty())
         print(u"Someone asked you for a value. To see the details, run: sbctl value list"_s);
-    // Older servers do not have this list.
-    if (!wanted && wanted.error().status != 404)
+    if (!wanted)
         printFailure(u"whether anyone asked you for a value"_s, wanted.error());
     const auto own = session.tryGet(contract::pathOf(contract::routes::requests),
                                     {{contract::query_names::awaitsMe, u"true"_s}});

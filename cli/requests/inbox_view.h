@@ -12,8 +12,7 @@ namespace sb::cli {
 /// Returns tags such as `[Production]` and `[! similar key]`. The `!` marks likely mistakes.
 [[nodiscard]] QStringList bracketedTags(const api::AccessRequest &request);
 
-/// Prints the request's summary sentence and tags. Servers up to version 0.3.0 send neither, so we
-/// fall back to the title.
+/// Prints the request's summary sentence and tags, or its title if it has no summary.
 void printSummary(const api::AccessRequest &request);
 
 /// Prints requests in the inbox's format, with their status and in the given order. If a request

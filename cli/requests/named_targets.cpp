@@ -6,7 +6,6 @@
 #include "cli/requests/submit_commands.h"
 #include "shared/api/secret_name.h"
 #include "shared/client/inventory_api.h"
-#include "shared/client/server_features.h"
 
 namespace sb::cli {
 
@@ -29,10 +28,6 @@ api::ResolvedSecret resolve(Session &session, const Invocation &given, const QSt
 {
     const client::InventoryApi inventory(session.api());
     auto response = session.tryCall(inventory.resolveName, name);
-    if (!response && client::isMissingFeature(response.error()))
-        stop(u"This server is too old to support secret names. Pass the store type and path to "
-             u"“sbctl request patch”, “sbctl request read” or “sbctl run”."_s,
-             exit_codes::refused);
     if (!response && given.has(u"--store"_s)) {
         client::ApiError refusal = response.error();
         dropAdviceAboutColon(refusal.error);
@@ -72,7 +67,7 @@ RequestTarget resolvedTarget(Session &session, Invocation given, const QString &
     // really goes.
     RequestTarget target{.name = ownLocks().empty() ? secret.secretName : name,
                          .state = secret.state};
-    target.typed = fillFromResolved(session, name, secret, target.draft);
+    target.typed = fillFromResolved(name, secret, target.draft);
     applyRequestOptions(session, given, target.draft);
     return target;
 }

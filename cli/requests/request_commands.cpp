@@ -98,14 +98,6 @@ int listRequests(Session &session, const Invocation &given)
     if (isForPerson)
         query.emplace_back(names::withSummary, u"true"_s);
     auto page = session.tryGet(path, query);
-    if (isForPerson && !page && client::lacksSummaries(page.error())) {
-        query.pop_back();
-        page = session.tryGet(path, query);
-    }
-    // Retry without reviews. A server that doesn't support emergencies has none, so its inbox is
-    // still complete.
-    if (isInbox && !page && client::isMissingFeature(page.error()))
-        page = session.tryGet(path, pageQuery(given, filters));
     if (page && given.has(u"--search"_s))
         page = continueSearch(session, given, query, std::move(*page));
     const client::JsonResponse found = session.orStop(std::move(page));
@@ -235,7 +227,7 @@ QJsonArray withTexts(const Session &session, const QJsonArray &events)
     return annotated;
 }
 
-/// Returns the events that have a sentence. Servers up to version 0.3.0 send none.
+/// Returns the events that have a sentence.
 QJsonArray eventsWithSentences(const QJsonArray &events)
 {
     QJsonArray rows;

@@ -9,7 +9,6 @@
 #include "shared/api/provider_types.h"
 #include "shared/api/secret_name.h"
 #include "shared/client/inventory_api.h"
-#include "shared/client/server_features.h"
 #include "shared/contract/routes.h"
 #include "shared/core/uuid_text.h"
 
@@ -66,7 +65,7 @@ public:
         draft.targetProviderType = secret.providerType;
         // `secretRef` already includes the store's path prefix.
         draft.targetSecretRef = secret.secretRef;
-        setStoreName(m_session, draft, secret.clusterName);
+        setStoreName(draft, secret.clusterName);
         if (const QString mount = mountOf(secret); !mount.isEmpty())
             draft.targetProviderConfig.insert(mountOption, mount);
         // Send the environment, so that the server rejects the request if the secret has moved to
@@ -127,40 +126,34 @@ bool askForPlace(RequestDraft &draft)
     return cluster.has_value();
 }
 
-/// Resolves a typed name and fills in its secret. Returns false if the server is too old to support
-/// names. Ends the command if the name is invalid.
-bool fillFromName(Session &session, const QString &name, RequestDraft &draft, lock::Secrets &typed)
+/// Resolves a typed name and fills in its secret. Ends the command if the name is invalid.
+void fillFromName(Session &session, const QString &name, RequestDraft &draft, lock::Secrets &typed)
 {
     const client::InventoryApi inventory(session.api());
-    auto response = session.tryCall(inventory.resolveName, name);
-    if (!response && client::isMissingFeature(response.error()))
-        return false;
-    const api::ResolvedSecret secret = session.orStop(std::move(response));
-    typed = fillFromResolved(session, name, secret, draft);
+    const api::ResolvedSecret secret = session.orStop(session.tryCall(inventory.resolveName, name));
+    typed = fillFromResolved(name, secret, draft);
     if (secret.state == api::SecretState::Missing)
         print(terminalSafe(u"The secret “%1” does not exist yet. A change will create it."_s.arg(
             secret.secretName)));
-    return true;
 }
 
 } // namespace
 
-void setStoreName(const Session &session, RequestDraft &draft, const QString &name)
+void setStoreName(RequestDraft &draft, const QString &name)
 {
     draft.clusterName = name;
     draft.unnamedStore.reset();
-    // Older servers don't support this flag, and choose the store themselves.
-    if (name.isEmpty() && session.hasFeature(u"/unnamed_store"_s))
+    if (name.isEmpty())
         draft.unnamedStore = true;
 }
 
-lock::Secrets fillFromResolved(const Session &session, const QString &name,
-                               const api::ResolvedSecret &secret, RequestDraft &draft)
+lock::Secrets fillFromResolved(const QString &name, const api::ResolvedSecret &secret,
+                               RequestDraft &draft)
 {
     lock::Secrets typed = orRefuse(lock::typedSecretsOf(ownLocks(), name, secret.location));
     draft.targetProviderType = secret.location.providerType;
     draft.targetSecretRef = secret.location.effectiveRef;
-    setStoreName(session, draft, secret.location.clusterName.value_or(QString()));
+    setStoreName(draft, secret.location.clusterName.value_or(QString()));
     if (secret.location.kvMount)
         draft.targetProviderConfig.insert(u"kvMount"_s, *secret.location.kvMount);
     if (secret.projectId)
@@ -185,8 +178,9 @@ bool askForSecret(Session &session, RequestDraft &draft, lock::Secrets &typed)
         return false;
     if (chosen->row) {
         secrets.fill(draft, *chosen->row);
-    } else if (api::isPlainPath(chosen->text) ||
-               !fillFromName(session, chosen->text, draft, typed)) {
+    } else if (!api::isPlainPath(chosen->text)) {
+        fillFromName(session, chosen->text, draft, typed);
+    } else {
         draft.targetSecretRef = chosen->text;
         typed.push_back({.effectiveRef = chosen->text});
         if (!askForPlace(draft))

@@ -8,13 +8,12 @@
 namespace sb::cli {
 
 /// Sets the draft's store. An empty `name` selects the unnamed store.
-void setStoreName(const Session &session, client::RequestDraft &draft, const QString &name);
+void setStoreName(client::RequestDraft &draft, const QString &name);
 
 /// Sets the draft's location to the one that the server resolved `name` to. Returns the secrets
 /// that the user is considered to have typed, for confirmPlain(). Ends the command if a lock file
 /// doesn't allow the server to choose the location.
-[[nodiscard]] lock::Secrets fillFromResolved(const Session &session, const QString &name,
-                                             const api::ResolvedSecret &secret,
+[[nodiscard]] lock::Secrets fillFromResolved(const QString &name, const api::ResolvedSecret &secret,
                                              client::RequestDraft &draft);
 
 /// Offers the known secrets, and also accepts any other path or name. Sets the provider, its

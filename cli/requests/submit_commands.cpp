@@ -364,13 +364,11 @@ int correct(Session &session, const Invocation &given, const std::vector<Option>
         session, given,
         session.orStop(fetchRequest(session, findRequest(session, given.argument(u"request"_s)))));
     // Check these first, so that the user doesn't type values in vain.
-    if (!unverified.mayCorrect.has_value())
-        stop(client::missingFeatureText(u"/corrects_id"_s), exit_codes::refused);
     if (unverified.deletesOrRestores())
         stop(u"A request to delete or restore a secret cannot be corrected. Withdraw it and create "
              u"a new one."_s,
              exit_codes::refused);
-    if (unverified.mayCorrect == false)
+    if (!unverified.mayCorrect.value_or(false))
         stop(u"You cannot correct this request. Only the requester can correct it, and only while "
              u"it is open and no agent has picked it up. Its status is “%1”."_s.arg(
                  terminalSafe(statusText(unverified))),
@@ -464,7 +462,7 @@ void applyRequestOptions(Session &session, const Invocation &given, RequestDraft
         draft.justification = given.value(justification);
     applyPlaceOptions(given, draft);
     if (given.has(u"--store"_s))
-        setStoreName(session, draft, given.value(u"--store"_s));
+        setStoreName(draft, given.value(u"--store"_s));
     if (given.has(u"--environment"_s))
         draft.environment = given.value(u"--environment"_s);
     if (const QString project = given.value(projectOption); !project.isEmpty())
@@ -509,9 +507,6 @@ int submitChanges(Session &session, const Invocation &given, RequestTargets targ
              u"request watch” for each one."_s);
     if (given.has(keyOption))
         session.confirmLogin();
-    // Check this first, so that the user doesn't type values in vain.
-    if (targets.front().draft.dueAt)
-        session.requireFeature(u"/due_at"_s);
     PatchValues values = valuesFrom(given);
     const QStringList keys = allKeys(values, given);
     if (keys.isEmpty())

@@ -32,7 +32,7 @@ QString plain(const QString &text)
 
 QString placeOf(const api::AccessRequest &request)
 {
-    const QString place = plain(locationText(request));
+    const QString place = plain(request.shownName());
     return request.environment ? tr("%1, environment %2").arg(place, plain(*request.environment))
                                : place;
 }
@@ -48,7 +48,7 @@ bool mayLeadToNotice(const client::ChangeNotice &notice, const QString &user)
     // A vote that leaves the request pending never causes a notice.
     if (notice.type == "request.approve"_L1 && !isApproved)
         return false;
-    // Servers up to version 0.4.0 don't send the requester, so assume that it could be this user.
+    // If the event doesn't name the requester, it could be this user.
     if (notice.content.value("requester_id"_L1).toString(user) == user)
         return true;
     // Only the requester is notified of a request's outcome.

@@ -23,8 +23,8 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int maxOfOneKind = 8;
-/// Older servers can't search requests, so the newest ones are searched locally. Earlier requests
-/// can be found on the Requests page.
+/// The newest requests are searched locally, so that results appear as the user types. Earlier
+/// ones can be found on the Requests page.
 constexpr int newestRequests = 500;
 /// Ordinary words can look like a database user's name, so this limit keeps them from triggering a
 /// search of the whole history.

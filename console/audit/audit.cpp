@@ -6,7 +6,6 @@
 #include "console/style/text_style.h"
 #include "console/style/time_text.h"
 #include "console/texts/secret_text.h"
-#include "shared/client/server_features.h"
 #include "shared/model/permission.h"
 
 #include <QMenu>
@@ -252,7 +251,7 @@ std::vector<Action> AuditPage::linksOfEvent(const AuditEvent &event, bool isInRu
 
 bool AuditPage::mayHideSteps() const
 {
-    return m_serverHidesSteps && m_applied.actor.isEmpty() && m_applied.resource.isEmpty() &&
+    return m_applied.actor.isEmpty() && m_applied.resource.isEmpty() &&
            m_applied.correlationId.isEmpty() &&
            (m_applied.action == "wrap.retrieve"_L1 ||
             (m_applied.action.isEmpty() && m_applied.secretId.isEmpty()));
@@ -275,10 +274,6 @@ void AuditPage::fetchRows(const client::PageRequest &wanted, QObject *caller, co
     session().audit().list(
         filter, {.limit = limit, .cursor = known.nextCursor}, caller,
         [=, this](client::ApiResult<client::Page<AuditEvent>> response) {
-            if (!response && filter.withoutJobSteps && client::isMissingFeature(response.error())) {
-                m_serverHidesSteps = false;
-                return fetchRows(wanted, caller, done, {});
-            }
             if (!response)
                 return done(client::apiFailure(response));
             response->items.insert(response->items.begin(), known.items.begin(), known.items.end());

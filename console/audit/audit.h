@@ -71,7 +71,6 @@ private:
     client::AuditFilter m_applied;
     bool m_hidesSteps = true;
     bool m_showsAllFacts = false;
-    bool m_serverHidesSteps = true;
     QPointer<AuditExport> m_running;
 };
 

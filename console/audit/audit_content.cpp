@@ -4,7 +4,6 @@
 #include "console/style/tr.h"
 #include "shared/api/request_text.h"
 #include "shared/core/uuid_text.h"
-#include "shared/model/audit_action.h"
 
 #include <QDate>
 #include <QLocale>
@@ -49,15 +48,6 @@ void addEventText(Sentence &sentence, const AuditEvent &event, qsizetype from, q
         from = name.start + name.length;
     }
     sentence.add(event.text.mid(from, to - from));
-}
-
-/// Returns the actor and the action's name. This is the fallback for servers before version 0.6.0,
-/// which don't send sentences.
-Sentence nameOfAction(const AuditEvent &event, Emphasis emphasis)
-{
-    return Sentence()
-        .add(actorText(event.actor, event.actorDisplay), emphasis)
-        .addItem(model::auditActionName(event.action));
 }
 
 /// Returns e.g. `Dora (dora@example.org) and 2 others signed in`.
@@ -163,8 +153,6 @@ QString eventDetailsText(const AuditEvent &event, bool hasAllFacts)
 /// Returns the event's sentence starting at `from`, without the full stop.
 Sentence eventTitle(const AuditEvent &event, qsizetype from, const AuditLink &link)
 {
-    if (event.text.isEmpty())
-        return nameOfAction(event, Emphasis::None);
     Sentence title;
     addEventText(title, event, from, event.text.size() - 1, Emphasis::None, link);
     if (from > 0 && !title.text.isEmpty())
@@ -208,8 +196,6 @@ ListRow auditListRow(const AuditRow &row)
     Sentence title;
     if (row.hasOnlySignIns())
         title.add(signInsText(row) + u'.', Emphasis::Muted);
-    else if (lead.text.isEmpty())
-        title = nameOfAction(lead, Emphasis::Bold);
     else
         addEventText(title, lead, 0, lead.text.size(), Emphasis::Bold);
     return {.kind = RowKind::Event,
@@ -272,9 +258,7 @@ std::vector<Column<AuditRow>> auditRowColumns()
             {.id = u"text"_s,
              .title = tr("Event"),
              .text = ofAll([](const AuditEvent &event) {
-                 const QString text =
-                     event.text.isEmpty() ? nameOfAction(event, Emphasis::None).text : event.text;
-                 return QString(text + u' ' + eventDetailsText(event, true)).trimmed();
+                 return QString(event.text + u' ' + eventDetailsText(event, true)).trimmed();
              }),
              .isName = true},
             {.id = u"codes"_s, .title = tr("Codes"), .text = ofAll([](const AuditEvent &event) {

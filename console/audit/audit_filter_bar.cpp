@@ -98,15 +98,6 @@ ChipChoice actionChoice(const QString &action)
             .aliases = isRead ? tr("%1 saw seen revealed fetched").arg(action) : action};
 }
 
-QString searchedName(const api::DiscoveredSecret &secret)
-{
-    const QString store =
-        u"%1 %2 %3"_s.arg(secret.providerType, secret.clusterName, mountOf(secret));
-    // Older servers don't send the name.
-    return secret.secretName.isEmpty() ? u"%1 (%2)"_s.arg(secret.secretRef, store.simplified())
-                                       : secret.secretName;
-}
-
 } // namespace
 
 AuditFilterBar::AuditFilterBar(Session &session, QWidget *parent)
@@ -207,9 +198,8 @@ void AuditFilterBar::fetchActors()
             if (response) {
                 for (const api::AuditActor &actor : response->items)
                     addActor(actor);
-            } else if (response.error().status != 404) {
-                // Report the error, and retry with the next search. A 404 is ignored, because older
-                // servers don't have this list.
+            } else {
+                // Report the error, and retry with the next search.
                 m_areActorsKnown = false;
                 Q_EMIT failed(response.error());
             }
@@ -249,7 +239,7 @@ void AuditFilterBar::fetchSecrets(const QString &search)
             if (response) {
                 for (const api::DiscoveredSecret &secret : response->items) {
                     m_secrets.append(choiceOf(Field::Secret, core::toText(secret.id)));
-                    m_secrets.back().text = searchedName(secret);
+                    m_secrets.back().text = secret.secretName;
                 }
             } else {
                 Q_EMIT failed(response.error());

@@ -112,9 +112,6 @@ void addDecision(PreviewResult &result, const QUuid &policyId)
 
 PreviewResult previewOfRun(const client::ApiResult<api::DryRun> &run, std::size_t calls)
 {
-    // Older servers have no dry run.
-    if (!run && run.error().status == 404)
-        return {};
     if (!run)
         return unknownResult(problemText(run.error()));
     if (run->responses.size() < calls)

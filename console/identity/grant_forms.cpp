@@ -195,7 +195,7 @@ private:
         if (m_roleId.isNull() || !holdsEverywhere(m_session, model::permissions::userRoleEdit))
             return presetScope();
         QObject *context = m_holderCall.start();
-        fetchHolders(m_session, m_names, m_roleId, std::nullopt, context,
+        fetchHolders(m_session, m_roleId, std::nullopt, context,
                      m_holderCall.ending<client::Page<UserRole>>([this](const auto &response) {
                          if (!response)
                              return handleHoldersError(response.error());

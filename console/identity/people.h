@@ -35,10 +35,8 @@ Loaded<client::Page<T>> loadAll(ObjectPage &page, const QString &key, const List
         key, [&](QObject *context, const auto &done) { fetchWhole<T>(list, context, done); });
 }
 
-/// Fetches the role's first `limit` grants, or all of them if there's no limit. Older servers can't
-/// list grants by role, so in that case all grants and users are fetched.
-void fetchHolders(Session &session, NameDirectory &names, const QUuid &roleId,
-                  std::optional<int> limit, QObject *context,
+/// Fetches the role's first `limit` grants, or all of them if there's no limit.
+void fetchHolders(Session &session, const QUuid &roleId, std::optional<int> limit, QObject *context,
                   const client::ResponseCallback<client::Page<api::UserRole>> &done);
 [[nodiscard]] Record<api::UserRole> holders(Session &session, NameDirectory &names,
                                             const QUuid &roleId);

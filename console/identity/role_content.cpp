@@ -172,9 +172,7 @@ CardLine ruleLine(const api::Policy &policy, const api::Workflow &workflow, cons
                   const NameDirectory &names, const Callback &open)
 {
     CardLine line{.name = tr("Rule"), .badge = {.icon = u"policy"_s}};
-    // Older servers don't send a description of the rule.
-    const QString where =
-        oneLine(policy.whereText.isEmpty() ? scopeWords(policy.selector, names) : policy.whereText);
+    const QString where = oneLine(policy.whereText);
     // If the selector has a request type, `where` is plural, as in `Reads in …`, so it takes
     // “need”.
     if (policy.selector.contains(u"type"_s))
@@ -262,7 +260,7 @@ DetailContent roleContent(Session &session, const Role &role, ObjectPage &page)
     Loaded<HolderPage> grants{.text = tr("You do not have permission to see who has this role.")};
     if (seesHolders(session))
         grants = page.load<HolderPage>(u"holders"_s, [&](QObject *context, const auto &done) {
-            fetchHolders(session, page.names(), role.id, holdersAtFirst, context, done);
+            fetchHolders(session, role.id, holdersAtFirst, context, done);
         });
     return {
         .title = oneLine(role.name),

@@ -6,7 +6,6 @@
 #include "console/texts/permission_text.h"
 #include "shared/api/grant_end.h"
 #include "shared/api/rule_text.h"
-#include "shared/client/server_features.h"
 #include "shared/model/permission.h"
 
 #include <algorithm>
@@ -194,28 +193,15 @@ std::vector<Action> grantLinks(Session &session, ObjectPage &page, const GroupRo
              .notice = always(tr("Grant revoked."))}))};
 }
 
-void fetchHolders(Session &session, NameDirectory &names, const QUuid &roleId,
-                  std::optional<int> limit, QObject *context,
+void fetchHolders(Session &session, const QUuid &roleId, std::optional<int> limit, QObject *context,
                   const client::ResponseCallback<GrantPage> &done)
 {
     using client::RoleApi;
-    const auto takeOfAll = [=](client::ApiResult<GrantPage> all) {
-        if (all)
-            std::erase_if(all->items, [&](const UserRole &each) { return each.roleId != roleId; });
-        done(std::move(all));
-    };
-    const auto take = [=, &session, &names](client::ApiResult<GrantPage> page) {
-        if (page || !client::isMissingFeature(page.error()))
-            return done(std::move(page));
-        names.refresh(Kind::Users);
-        fetchWhole<UserRole>(callOf(session, &BrokerApis::roles, &RoleApi::grants), context,
-                             takeOfAll);
-    };
     const auto ofRole = callOf(session, &BrokerApis::roles, &RoleApi::grantsOfRole, roleId);
     if (limit)
-        ofRole(client::PageRequest{.limit = *limit}, context, take);
+        ofRole(client::PageRequest{.limit = *limit}, context, done);
     else
-        fetchWhole<UserRole>(ofRole, context, take);
+        fetchWhole<UserRole>(ofRole, context, done);
 }
 
 Record<UserRole> holders(Session &session, NameDirectory &names, const QUuid &roleId)
@@ -227,9 +213,9 @@ Record<UserRole> holders(Session &session, NameDirectory &names, const QUuid &ro
                       .detail = tr("No users have this role.")},
             .columns = holderColumns(names),
             .list =
-                [&session, &names, roleId](const client::PageRequest &, QObject *context,
-                                           const client::ResponseCallback<GrantPage> &done) {
-                    fetchHolders(session, names, roleId, std::nullopt, context, done);
+                [&session, roleId](const client::PageRequest &, QObject *context,
+                                   const client::ResponseCallback<GrantPage> &done) {
+                    fetchHolders(session, roleId, std::nullopt, context, done);
                 },
             .actions = grantActions(session, names)};
 }

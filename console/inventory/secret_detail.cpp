@@ -199,16 +199,7 @@ void SecretDetail::render()
         addOpenRequests(content);
         content.sections = {keys(), history()};
     } else {
-        // Older servers don't provide details, but the secret is in their list, so offer to search
-        // for it.
-        const bool offersSearch = details.status != 0 && m_rows.empty() && !m_name.isEmpty();
-        content.sections = {{.name = u"keys"_s,
-                             .title = tr("Keys"),
-                             .action = {.name = u"searchSecret"_s,
-                                        .text = offersSearch ? tr("Search the list") : QString(),
-                                        .run = m_page.linkTo(m_page.info().id, m_name),
-                                        .what = tr("Show secrets with this name")},
-                             .text = details.text}};
+        content.sections = {{.name = u"keys"_s, .title = tr("Keys"), .text = details.text}};
     }
     m_view->setContent(core::toText(m_id), content, m_secret.source);
     offerButtons();

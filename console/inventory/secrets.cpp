@@ -42,24 +42,7 @@ bool isPresent(const DiscoveredSecret &secret)
     return secret.status == api::SecretStatus::Present;
 }
 
-/// Returns the secret's tags. Servers up to version 0.4.0 don't send any, so they are derived here
-/// in that case.
-std::vector<api::RequestTag> tagsOfSecret(const DiscoveredSecret &secret)
-{
-    if (!secret.tags.empty())
-        return secret.tags;
-    std::vector<api::RequestTag> tags;
-    for (const auto &[isSo, text] :
-         {std::pair(!isPresent(secret), tr("missing")),
-          std::pair(secret.dueAt && *secret.dueAt <= currentTime(), tr("overdue")),
-          std::pair(secret.changedOutsideAt.has_value(), tr("changed outside"))}) {
-        if (isSo)
-            tags.push_back({.text = text, .level = u"warning"_s});
-    }
-    return tags;
-}
-
-ListRow rowOfSecret(const DiscoveredSecret &secret, bool isProduction, bool isByDate)
+ListRow rowOfSecret(const DiscoveredSecret &secret, bool isByDate)
 {
     ListRow row{.kind = RowKind::Name, .badge = {.icon = u"secret"_s}};
     const QString name = secret.shownName();
@@ -67,13 +50,13 @@ ListRow rowOfSecret(const DiscoveredSecret &secret, bool isProduction, bool isBy
     const qsizetype slash = isByDate ? -1 : name.lastIndexOf(u'/', -2);
     if (!isByDate)
         row.group = slash > 0 ? oneLine(name.left(slash)) : tr("No folder");
-    if (isProduction && !isByDate)
+    if (secret.environmentType == api::EnvironmentType::Prod && !isByDate)
         row.groupChip = {tr("Production"), Tone::Production};
     row.title = oneLine(slash > 0 ? name.mid(slash + 1) : name);
     if (!secret.matchingKeys.isEmpty())
         row.title.add(u' ' + oneLine(secret.matchingKeys.join(u", "_s)), Emphasis::Muted);
     QStringList remarks;
-    for (const api::RequestTag &tag : tagsOfSecret(secret)) {
+    for (const api::RequestTag &tag : secret.tags) {
         if (tag.level == "warning"_L1 || tag.level == "danger"_L1)
             row.chips.push_back({oneLine(tag.text), toneOfLevel(tag.level)});
         else
@@ -97,7 +80,6 @@ public:
         makeSearch();
         makeHeading();
         explainEmptyList();
-        connect(&m_names, &NameDirectory::changed, this, [this] { m_model.refreshTexts(); });
     }
 
     ~SecretsPage() override
@@ -154,9 +136,8 @@ protected:
             m_summary = response.value_or(api::SecretsSummary());
             // Don't show an expired session or an unreachable server here, because the main window
             // reports those.
-            const bool isHandled = response || !client::isRefusal(response.error()) ||
-                                   response.error().status == 401 ||
-                                   client::isMissingFeature(response.error());
+            const bool isHandled =
+                response || !client::isRefusal(response.error()) || response.error().status == 401;
             m_summaryProblem = isHandled ? QString() : problemText(response.error());
             showTabs();
             showNote();
@@ -165,7 +146,6 @@ protected:
 
     void received() override
     {
-        learnNames();
         explainEmptyList();
         if (m_model.rows().empty() && session().may(model::permissions::agentList))
             askForFailingStore();
@@ -205,7 +185,7 @@ private:
         panel().searchOnServer();
         const auto rowAt = [this](int row) {
             const DiscoveredSecret &secret = m_model.at(row);
-            return rowOfSecret(secret, isProduction(secret), isByDate());
+            return rowOfSecret(secret, isByDate());
         };
         m_model.setSpokenText([rowAt](int row) { return spokenText(rowAt(row)); });
         panel().showAsRows(rowAt, tr("Name, key or label"));
@@ -403,28 +383,6 @@ private:
         return wanted;
     }
 
-    /// Loads project names and environment types, which servers up to version 0.4.0 don't send with
-    /// the secrets.
-    void learnNames()
-    {
-        QSet<QUuid> projects;
-        for (const DiscoveredSecret &secret : m_model.rows()) {
-            if (secret.projectId && secret.projectName.isEmpty())
-                projects.insert(*secret.projectId);
-        }
-        if (projects.isEmpty())
-            return;
-        m_names.learn(NameDirectory::Kind::Projects, projects);
-        m_names.refresh(NameDirectory::Kind::Environments);
-    }
-
-    [[nodiscard]] bool isProduction(const DiscoveredSecret &secret) const
-    {
-        return secret.environmentType == api::EnvironmentType::Prod ||
-               m_names.isProduction(secret.projectId.value_or(QUuid()),
-                                    secret.environment.value_or(QString()));
-    }
-
     /// Checks whether a store has a problem, which could explain an empty list.
     void askForFailingStore()
     {
@@ -464,9 +422,8 @@ private:
              .action = offersDiscovery ? tr("Discover secrets…") : QString()});
     }
 
-    NameDirectory m_names{session()};
     RowTableModel<DiscoveredSecret> &m_model =
-        *new RowTableModel<DiscoveredSecret>(secretColumns(std::cref(m_names)), this);
+        *new RowTableModel<DiscoveredSecret>(secretColumns(), this);
     SecretDetail m_detail;
     DiscoveryWatch *m_discovery = new DiscoveryWatch(session(), *this);
     Banner *m_note = new Banner(this);
@@ -497,20 +454,14 @@ private:
 
 } // namespace
 
-std::vector<Column<DiscoveredSecret>> secretColumns(const NameOf &projectName)
+std::vector<Column<DiscoveredSecret>> secretColumns()
 {
     using Secret = DiscoveredSecret;
     return {{.id = u"ref"_s, .title = tr("Secret"), .text = &Secret::shownName, .isName = true},
             textColumn(u"provider"_s, tr("Provider"), 88, &Secret::providerType),
             textColumn(u"cluster"_s, tr("Store"), 88, &Secret::clusterName),
             textColumn(u"mount"_s, tr("KV mount"), 88, mountOf),
-            {.id = u"project"_s,
-             .title = tr("Project"),
-             .text =
-                 [=](const Secret &row) {
-                     return row.projectId && row.projectName.isEmpty() ? projectName(*row.projectId)
-                                                                       : row.projectName;
-                 }},
+            {.id = u"project"_s, .title = tr("Project"), .text = &Secret::projectName},
             {.id = u"environment"_s,
              .title = tr("Environment"),
              .text = [](const Secret &row) { return row.environment.value_or(QString()); }},

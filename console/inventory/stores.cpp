@@ -11,7 +11,6 @@
 #include "console/texts/workflow_text.h"
 #include "console/widgets/banner.h"
 #include "shared/client/dry_run_calls.h"
-#include "shared/client/server_features.h"
 #include "shared/model/permission.h"
 
 #include <algorithm>
@@ -51,9 +50,7 @@ Chip healthOf(const StoreRow &store)
         return {tr("no agent"), Tone::Neutral};
     if (!store.trouble.isEmpty())
         return {tr("has problems"), Tone::Bad};
-    // Older servers don't report health, so fall back to checking whether any agent is online.
-    if (store.health ? store.hasHealth(api::StoreHealth::Offline)
-                     : std::ranges::none_of(store.servedBy, &Agent::isOnline))
+    if (store.hasHealth(api::StoreHealth::Offline))
         return {tr("offline"), Tone::Bad};
     if (!store.nameNote.isEmpty())
         return {tr("check name"), Tone::Warning};
@@ -135,7 +132,6 @@ QString discoveryModeText(const Store &store)
 {
     if (!store.autoDiscover)
         return tr("off");
-    // Older servers don't report an interval, and run a discovery every hour.
     constexpr int hour = 3600;
     const int seconds = store.discoverEverySeconds.value_or(hour);
     return seconds == hour ? tr("hourly") : tr("every %1").arg(durationText(seconds));
@@ -456,9 +452,6 @@ public:
                               const Done &done) { fetchRows(caller, done); },
                .creation = storeConnecting(session()),
                .actions = storeActions(session(), *this)});
-        m_tooOld->setObjectName(u"tooOld"_s);
-        m_tooOld->setProperty("across", true);
-        panel().addAboveRows(*m_tooOld);
     }
 
     /// Also accepts an agent's ID, or `status=offline` to show the stores with offline agents.
@@ -492,18 +485,13 @@ private:
                         .items = rowsOfStores(stores, std::move(agents->items))});
                 });
         };
-        fetchWhole<Store>(
-            callOf(session(), &BrokerApis::inventory, &client::InventoryApi::stores), context,
-            [this, addAgents, done](const client::ApiResult<client::Page<Store>> &stores) {
-                // Older servers have no list of stores, so only the agents are shown.
-                if (!stores && !client::isMissingFeature(stores.error()))
-                    return done(client::apiFailure(stores));
-                if (stores)
-                    m_tooOld->hide();
-                else
-                    m_tooOld->showMessage(Tone::Info, problemText(stores.error()));
-                addAgents(stores ? stores->items : std::vector<Store>());
-            });
+        fetchWhole<Store>(callOf(session(), &BrokerApis::inventory, &client::InventoryApi::stores),
+                          context,
+                          [addAgents, done](const client::ApiResult<client::Page<Store>> &stores) {
+                              if (!stores)
+                                  return done(client::apiFailure(stores));
+                              addAgents(stores->items);
+                          });
     }
 
     QStringList soleStoresOf(const Agent &agent)
@@ -605,8 +593,6 @@ private:
         content.details = storeFacts(row);
         return content;
     }
-
-    Banner *m_tooOld = new Banner(this);
 };
 
 } // namespace

@@ -136,8 +136,8 @@ void RequestSender::askForLocks(const std::vector<client::RequestDraft> &drafts,
             [this, place, drafts, context, done](const ApiResult<api::RequestPreview> &response) {
                 if (!response && isTemporaryError(response.error()))
                     return done(client::apiFailure(response));
-                // Continue without a preview. Older servers don't offer one, and a user may request
-                // a secret that they aren't allowed to list.
+                // Continue without a preview, because a user may request a secret that they aren't
+                // allowed to list.
                 if (!response)
                     m_checkedPlaces.push_back(place);
                 askForLocks(drafts, context, done);

@@ -105,19 +105,8 @@ void OverviewLoader::afterFigures()
 
 void OverviewLoader::loadLatest()
 {
-    load(tr("requests"), {}, m_facts.latest, &OverviewLoader::afterLatest,
-         m_session.requests().list, client::RequestFilter{.withSummary = m_asksForSummaries},
-         client::PageRequest{.limit = 4});
-}
-
-void OverviewLoader::afterLatest()
-{
-    Call &call = m_calls[&m_facts.latest];
-    if (!call.error || !client::lacksSummaries(*call.error) ||
-        !std::exchange(m_asksForSummaries, false))
-        return;
-    call = {.slot = call.slot};
-    loadLatest();
+    load(tr("requests"), {}, m_facts.latest, nullptr, m_session.requests().list,
+         client::RequestFilter{.withSummary = true}, client::PageRequest{.limit = 4});
 }
 
 void OverviewLoader::loadStores()
@@ -226,10 +215,9 @@ OverviewGaps OverviewLoader::gaps() const
     for (const auto &[fact, call] : m_calls) {
         if (!call.error && call.hasEnded)
             continue;
-        QStringList &subjects = !call.error                             ? gaps.loading
-                                : call.error->status == 403             ? gaps.forbidden
-                                : client::isMissingFeature(*call.error) ? gaps.tooOld
-                                                                        : gaps.failed;
+        QStringList &subjects = !call.error                 ? gaps.loading
+                                : call.error->status == 403 ? gaps.forbidden
+                                                            : gaps.failed;
         if (!subjects.contains(call.subject))
             subjects.append(call.subject);
         if (&subjects == &gaps.failed)

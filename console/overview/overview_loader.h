@@ -20,14 +20,10 @@ struct OverviewGaps
     QStringList failed = {};
     /// The error message from one of the failed calls.
     QString problem = {};
-    QStringList tooOld = {};
     QStringList forbidden = {};
 
     /// True if nothing is missing, apart from data that the user isn't allowed to see.
-    [[nodiscard]] bool isComplete() const
-    {
-        return loading.isEmpty() && failed.isEmpty() && tooOld.isEmpty();
-    }
+    [[nodiscard]] bool isComplete() const { return loading.isEmpty() && failed.isEmpty(); }
 };
 
 class OverviewLoader final : public QObject
@@ -72,7 +68,6 @@ private:
     void loadInvitations();
     void loadRules();
     void afterFigures();
-    void afterLatest();
     void afterStores();
     void afterSecrets();
     void loadWhatIsDue();
@@ -90,7 +85,6 @@ private:
     std::map<const void *, Call> m_calls;
     /// The time zone in which the server groups requests by day.
     QString m_zone;
-    bool m_asksForSummaries = true;
     bool m_hadNoSecrets = false;
     QTimer m_pause;
     bool m_isWorkDue = false;

@@ -40,9 +40,8 @@ QString unavailableText(const OverviewGaps &gaps, const QString &subject)
 {
     return gaps.forbidden.contains(subject)
                ? tr("You do not have permission to view %1.").arg(subject)
-           : gaps.tooOld.contains(subject) ? tr("This requires a newer server version.")
-           : gaps.failed.isEmpty()         ? tr("Loading…")
-                                           : tr("Could not load this section.");
+           : gaps.failed.isEmpty() ? tr("Loading…")
+                                   : tr("Could not load this section.");
 }
 
 Chip chipInOverview(const api::Store &store)
@@ -216,9 +215,6 @@ private:
         QStringList remarks;
         if (!gaps.loading.isEmpty() && count > 0)
             remarks << tr("Still checking %1…").arg(subjectsText(gaps.loading));
-        if (!gaps.tooOld.isEmpty())
-            remarks << tr("Checking %1 requires a newer server version.")
-                           .arg(subjectsText(gaps.tooOld));
         if (!gaps.forbidden.isEmpty())
             remarks
                 << tr("You do not have permission to check %1.").arg(subjectsText(gaps.forbidden));

@@ -45,7 +45,7 @@ namespace sb::console {
 [[nodiscard]] Record<api::UserSession> sessions(Session &session, const QUuid &userId,
                                                 const QString &email);
 
-[[nodiscard]] std::vector<Column<api::DiscoveredSecret>> secretColumns(const NameOf &projectName);
+[[nodiscard]] std::vector<Column<api::DiscoveredSecret>> secretColumns();
 [[nodiscard]] std::vector<Column<api::Job>> jobColumns(const NameOf &nameOf);
 
 // The following functions create dialogs. Some of the edit dialogs also create a new object, if you

@@ -5,7 +5,6 @@
 #include "console/style/tr.h"
 #include "console/texts/secret_text.h"
 #include "shared/api/secret_name.h"
-#include "shared/client/server_features.h"
 #include "shared/model/permission.h"
 #include "shared/model/request_warning.h"
 
@@ -145,7 +144,7 @@ void PolicySimulator::send()
     m_session.apis().inventory.resolveName(name, call(), [this, name](const auto &secret) {
         if (secret)
             takeResolved(secret->location);
-        else if (!api::isPlainPath(name) && !client::isMissingFeature(secret.error()))
+        else if (!api::isPlainPath(name))
             return showFault(u"/target_secret_ref"_s, problemText(secret.error()));
         simulate();
     });

@@ -30,10 +30,8 @@ QString ruleSecretsText(int count)
 PeopleBox withApprovers(PeopleBox box, const Loaded<Approvers> &all, const QString &role)
 {
     constexpr qsizetype most = 6;
-    // Older servers lack the list of approvers, or the one for emergencies, so don't show that as
-    // an error.
     if (!all) {
-        box.text = all.status == 404 || all.status == 400 ? QString() : all.text;
+        box.text = all.text;
         return box;
     }
     QStringList forSome;

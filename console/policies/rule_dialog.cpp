@@ -155,7 +155,7 @@ void RuleDialog::offerChannels()
 void RuleDialog::askForChannels()
 {
     constexpr int attempts = 6;
-    // If this fails, as it does with older servers, the form just shows that nobody is notified.
+    // If this fails, the form just shows that nobody is notified.
     askForChannelsWhenFree(m_session, attempts, this, [this](const auto &usual) {
         if (!usual)
             return;
@@ -355,7 +355,7 @@ void RuleDialog::addTimeLimits()
           {api::revealTtlOf,
            [](RuleDraft &each, std::int64_t seconds) {
                // Only set the member if the value changes. Otherwise the server's default gives the
-               // same result, and older servers would refuse the member.
+               // same result.
                if (seconds != api::revealTtlOf(each))
                    each.revealTtlSeconds = seconds;
            }},

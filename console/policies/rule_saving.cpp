@@ -191,10 +191,9 @@ void RuleDialog::doubt(const RuleDraft &draft, QObject *context,
         return done(Found());
     calls().tryWithWarnings(tried, context,
                             [=, this](const client::ApiResult<api::DryRun> &dryRun) {
-                                // Older servers don't support dry runs and return 404.
-                                if (!dryRun && dryRun.error().status != 404)
+                                if (!dryRun)
                                     return done(client::apiFailure(dryRun));
-                                if (!dryRun || dryRun->responses.size() < tried.size())
+                                if (dryRun->responses.size() < tried.size())
                                     return done(Found());
                                 // For a series of calls, report the refusal now, because the error
                                 // from saving wouldn't name a field. Go on to save if there is just

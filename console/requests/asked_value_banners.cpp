@@ -74,7 +74,6 @@ WantedValuesBanner::WantedValuesBanner(Session &session, QWidget *parent)
     connect(&m_session, &Session::stateChanged, this, [this] {
         m_call.cancel();
         m_wanted.clear();
-        m_isServerTooOld = false;
         render();
         reload();
     });
@@ -89,11 +88,10 @@ WantedValuesBanner::WantedValuesBanner(Session &session, QWidget *parent)
 
 void WantedValuesBanner::reload()
 {
-    if (!m_session.isSignedIn() || m_isServerTooOld)
+    if (!m_session.isSignedIn())
         return;
     m_session.requests().wantedValues(m_call, [this](auto response) {
-        // Stop asking after a 404. After any other error, the next refresh tries again.
-        m_isServerTooOld = !response && response.error().status == 404;
+        // After an error, the next refresh tries again.
         if (response)
             m_wanted = std::move(response->items);
         render();

@@ -47,7 +47,6 @@ private:
     client::CallSlot m_call{this};
     ChangeFollower m_changes{m_session, m_call, [this] { reload(); }};
     std::vector<api::WantedValue> m_wanted;
-    bool m_isServerTooOld = false;
 };
 
 } // namespace sb::console

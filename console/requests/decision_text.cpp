@@ -42,8 +42,8 @@ QString approvalEffect(const AccessRequest &request)
 {
     if (!request.approvalEffect.isEmpty())
         return oneLine(api::withLocalTimes(request.approvalEffect));
-    // Lists and older servers don't include this text. Fall back to our own, so that nobody gives
-    // the last approval without knowing it.
+    // Lists don't include this text. Fall back to our own, so that nobody gives the last
+    // approval without knowing it.
     return isLastApproval(request) ? tr("Yours is the last approval needed.")
                                    : tr("More approvals are needed after yours.");
 }

@@ -377,7 +377,7 @@ std::vector<api::AccessRequest> InboxPage::alike()
 
 client::RequestFilter InboxPage::waiting() const
 {
-    return {.mayDecide = true, .withReviews = m_asksForReviews};
+    return {.mayDecide = true, .withReviews = true};
 }
 
 client::RequestFilter InboxPage::filter() const
@@ -445,18 +445,9 @@ void InboxPage::fetch(const client::PageRequest &page)
                request.requesterId == session().user().id;
     };
     client::RequestFilter wanted = filter();
-    wanted.withSummary = m_asksForSummaries;
+    wanted.withSummary = true;
     QObject *context = callContext();
-    const auto take = receiving(m_model, waitsForUser);
-    const auto done = [this, page, take](client::ApiResult<WaitingList::Rows> response) {
-        if (!response && client::lacksSummaries(response.error()) &&
-            std::exchange(m_asksForSummaries, false))
-            return fetch(page);
-        if (!response && response.error().status == 400 && view() == View::Waiting &&
-            std::exchange(m_asksForReviews, false))
-            return fetch(page);
-        take(std::move(response));
-    };
+    const auto done = receiving(m_model, waitsForUser);
     if (page.cursor.isEmpty() && !m_isFollowingEvents)
         m_waitingList.invalidate();
     if (view() == View::Waiting)
@@ -521,8 +512,7 @@ void InboxPage::keepSelection()
 
 void InboxPage::checkForEmergencies()
 {
-    if (!isVisible() || !m_asksForEmergencies || !m_mayHaveEmergencies ||
-        m_emergencyCall.isRunning())
+    if (!isVisible() || !m_mayHaveEmergencies || m_emergencyCall.isRunning())
         return;
     m_mayHaveEmergencies = false;
     session().requests().list(
@@ -532,8 +522,6 @@ void InboxPage::checkForEmergencies()
             if (response) {
                 m_hasEmergencies = !response->items.empty();
                 followView();
-            } else if (response.error().status == 400) {
-                m_asksForEmergencies = false;
             }
         });
 }

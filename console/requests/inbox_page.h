@@ -127,11 +127,6 @@ private:
     bool m_hasVoted = false;
     /// False while the last response had no emergencies, and no event since can have added one.
     bool m_mayHaveEmergencies = true;
-    /// Each of these flags becomes false once the server has rejected the corresponding query,
-    /// which means that the server is too old for it.
-    bool m_asksForEmergencies = true;
-    bool m_asksForSummaries = true;
-    bool m_asksForReviews = true;
     client::CallSlot m_emergencyCall{this};
     client::CallSlot m_counting{this};
 };

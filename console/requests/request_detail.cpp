@@ -30,23 +30,6 @@ bool isFinished(const api::AccessRequest &request)
     return !request.isPending() && request.status != api::RequestStatus::Approved;
 }
 
-/// True if the request doesn't list its approvers. For a single approver group, servers up to
-/// version 0.5.0 only name them in the explanation.
-bool lacksApprovers(const api::AccessRequest &request)
-{
-    return request.isPending() && !request.quorum && !request.possibleApprovers;
-}
-
-api::AccessRequest withExplainedApprovers(api::AccessRequest request,
-                                          const std::optional<api::Explanation> &explanation)
-{
-    if (explanation && lacksApprovers(request))
-        request.possibleApprovers = api::PossibleApprovers{
-            .people = explanation->eligibleApprovers,
-            .roleName = explanation->workflow.value_or(api::AppliedWorkflow()).approverRoleName};
-    return request;
-}
-
 } // namespace
 
 RequestDetail::RequestDetail(Session &session, const NameOf &projectName, QWidget *parent)
@@ -249,11 +232,6 @@ void RequestDetail::fetch()
     m_session.requests().getWithApprovers(m_request.id, m_get, [this](auto response) {
         if (response)
             take(*response);
-        // Get the approvers from the explanation. If “Details” is open, `take` has already
-        // requested it.
-        if (response && response->id == m_request.id && lacksApprovers(*response) &&
-            !m_details->isChecked())
-            m_policy->fetch(m_request.id);
         if (std::exchange(m_isRefreshPending, false))
             return refresh();
         if (response || m_fetched != m_request.id || response.error().status == 401 ||
@@ -474,7 +452,7 @@ void RequestDetail::renderView()
         showHeadline(headline(), m_request, m_projectName,
                      m_request.maySeeSecret.value_or(false) ? open : nullptr);
         m_view->setRequest(m_request);
-        m_thread->setRequest(withExplainedApprovers(m_request, m_policy->explanation()), m_events);
+        m_thread->setRequest(m_request, m_events);
     } else {
         headline().title().setSentence(m_problem.isEmpty() ? tr("Loading…")
                                                            : tr("Could not load the request"));

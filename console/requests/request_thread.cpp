@@ -159,10 +159,6 @@ RequestThread::RequestThread(Session &session, QWidget *parent)
 void RequestThread::setRequest(const api::AccessRequest &request,
                                const std::vector<api::TimelineEvent> &events)
 {
-    if (request.id != m_request.id) {
-        m_commentCall.cancel();
-        m_comments.clear();
-    }
     m_request = request;
     m_events = events;
     m_coming = comingSteps(request, m_session.user());
@@ -175,8 +171,6 @@ void RequestThread::setRequest(const api::AccessRequest &request,
     }
     m_remind->setVisible(request.isPending() && reminders.mayRemind);
     m_call->setVisible(request.isPending() && reminders.mayCallEmergency);
-    if (!request.summary && request.commentCount > std::ssize(m_comments))
-        fetchComments();
 }
 
 void RequestThread::renderEvents()
@@ -192,33 +186,13 @@ void RequestThread::renderEvents()
             (event.type == "request.comment"_L1 && isOnlyCommentShown))
             continue;
         TimelineEntry entry = timelineEntry(event, m_request);
-        if (m_request.summary) {
-            entry.title = withActor(event.text, event.actorDisplay);
-            entry.detail = event.quote;
-        }
-        for (const api::Comment &comment : m_comments) {
-            if (comment.id == QUuid(event.data.value("comment_id"_L1).toString()))
-                entry.detail = comment.text;
-        }
+        entry.title = withActor(event.text, event.actorDisplay);
+        entry.detail = event.quote;
         if (!entry.title.text.isEmpty())
             entries.push_back(entry);
     }
     entries.append_range(m_coming);
     m_entries->setEntries(entries);
-}
-
-void RequestThread::fetchComments()
-{
-    if (m_commentCall.isRunning())
-        return;
-    m_session.requests().comments(m_request.id, m_commentCall, [this](auto response) {
-        if (!response)
-            return Q_EMIT noticeRaised(
-                {.text = tr("Could not load the comments. %1").arg(problemText(response.error())),
-                 .tone = Tone::Bad});
-        m_comments = std::move(response->items);
-        renderEvents();
-    });
 }
 
 void RequestThread::remind()

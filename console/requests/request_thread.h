@@ -29,8 +29,6 @@ Q_SIGNALS:
 
 private:
     void renderEvents();
-    /// Fetches the comments separately, for older servers whose events don't include them.
-    void fetchComments();
     void remind();
     void confirmCall();
 
@@ -39,8 +37,6 @@ private:
     std::vector<api::TimelineEvent> m_events;
     /// The steps that have not happened yet.
     std::vector<TimelineEntry> m_coming;
-    std::vector<api::Comment> m_comments;
-    client::CallSlot m_commentCall{this};
     client::CallSlot m_remindCall{this};
     Timeline *m_entries;
     TextBlock *m_reminder;

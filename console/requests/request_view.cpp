@@ -244,9 +244,6 @@ std::vector<CardLine> linesBelowKeys(const AccessRequest &request)
         labelledLine(tr("Next due"), request.dueAt ? api::laterText(*request.dueAt) : QString()),
         labelledLine(tr("Version"), versionText(request)),
         labelledLine(protection.name, protection.value),
-        // Older servers don't send the full secret name, which includes the store and mount, so
-        // show them here.
-        labelledLine(tr("Store"), request.secretName.isEmpty() ? storeText(request) : QString()),
         labelledLine(tr("Pipeline"), request.pipelineText),
         labelledLine(tr("Ticket"), request.ticket),
         lineOfCorrection(request)};

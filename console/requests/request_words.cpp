@@ -29,7 +29,7 @@ api::RequestSummary summaryOf(const AccessRequest &request)
         return *request.summary;
     const QString action = actionText(request);
     api::RequestSummary summary{.action = action.left(1).toLower() + action.mid(1),
-                                .place = locationText(request),
+                                .place = request.shownName(),
                                 .sentence = tr("%1 in %2").arg(action, request.effectiveRef)};
     if (request.isToReview())
         summary.tags.push_back({.text = tr("needs review"), .level = u"danger"_s});
@@ -192,14 +192,6 @@ QString storeText(const AccessRequest &request)
             parts.append(*part);
     }
     return parts.join(u" · "_s);
-}
-
-QString locationText(const AccessRequest &request)
-{
-    // Older servers don't send the full secret name, which includes the store and mount, so add
-    // them here.
-    return request.secretName.isEmpty() ? u"%1 (%2)"_s.arg(request.effectiveRef, storeText(request))
-                                        : request.secretName;
 }
 
 QString allKeysText(const AccessRequest &request)

@@ -16,7 +16,7 @@ struct RequestBatch
     int different = 0;
 };
 
-/// These return the server's value, or a simple fallback if the server is too old to send it.
+/// These return the server's value, or a simple fallback for a response without a summary.
 [[nodiscard]] api::RequestSummary summaryOf(const api::AccessRequest &request);
 [[nodiscard]] int urgencyOf(const api::AccessRequest &request);
 
@@ -54,8 +54,6 @@ struct ShownStatus
 [[nodiscard]] QString linkTo(const api::AccessRequest &request);
 /// Returns where the secret is stored, e.g. `vault · eu-1 · secret`.
 [[nodiscard]] QString storeText(const api::AccessRequest &request);
-/// Returns the secret and its store, e.g. `shop/database (vault · eu-1 · secret)`.
-[[nodiscard]] QString locationText(const api::AccessRequest &request);
 /// Returns what a read covers if it names no keys: `all keys`, or `the value` if the store can
 /// treat a secret's whole content as one value.
 [[nodiscard]] QString allKeysText(const api::AccessRequest &request);

@@ -17,7 +17,7 @@ bool touchesRequest(const ChangeNotice &event, const api::AccessRequest &request
         return true;
     if (request.setId && setIdOf(event) == request.setId && !isStep(event))
         return true;
-    // Servers up to version 0.4.0 don't name the secret, so assume a match in that case.
+    // Assume a match if the event doesn't name the secret.
     const QString path = event.content.value("effective_ref"_L1).toString();
     return !isStep(event) &&
            (path.isEmpty() || request.effectiveRef.isEmpty() || path == request.effectiveRef);

@@ -171,25 +171,10 @@ void NameDirectory::fetch(Kind kind, const client::PageRequest &page)
         apis.agents.list(page, context, receiving<api::Agent>(kind, plain, again));
         break;
     case Kind::Environments:
-        apis.projects.allEnvironments(
-            page, context,
-            receiving<api::Environment>(
-                kind, std::bind_front(&NameDirectory::noteEnvironment, this), again));
+        apis.projects.allEnvironments(page, context,
+                                      receiving<api::Environment>(kind, plain, again));
         break;
     }
-}
-
-QString NameDirectory::noteEnvironment(const api::Environment &environment)
-{
-    if (putName(m_isProduction, std::pair(environment.projectId, environment.name),
-                environment.type == api::EnvironmentType::Prod))
-        m_hasChanged = true;
-    return environment.name;
-}
-
-bool NameDirectory::isProduction(const QUuid &projectId, const QString &environment) const
-{
-    return m_isProduction.value({projectId, environment});
 }
 
 QString NameDirectory::nameOf(const QUuid &id) const

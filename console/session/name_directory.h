@@ -59,9 +59,6 @@ public:
     /// Returns the distinct environment names as choices for a field. Several projects may have an
     /// environment with the same name.
     [[nodiscard]] std::vector<std::pair<QString, QString>> environmentChoices() const;
-    /// Whether the environment is a production environment. False until
-    /// `refresh(Kind::Environments)` has fetched it.
-    [[nodiscard]] bool isProduction(const QUuid &projectId, const QString &environment) const;
 
 Q_SIGNALS:
     void changed();
@@ -73,7 +70,6 @@ private:
     client::CallSlot &slotOf(Kind kind);
     void sortGrantsByUser();
     /// Records whether the environment is production, and returns its name.
-    QString noteEnvironment(const api::Environment &environment);
 
     Session &m_session;
     QHash<int, client::CallSlot *> m_calls;
@@ -83,8 +79,6 @@ private:
     QSet<QUuid> m_learned;
     QHash<QUuid, api::Workflow> m_workflows;
     QHash<QUuid, api::Role> m_roles;
-    /// Keyed by project id and environment name.
-    QHash<std::pair<QUuid, QString>, bool> m_isProduction;
     std::vector<api::UserRole> m_comingGrants;
     /// Keyed by user id.
     std::optional<QHash<QUuid, std::vector<api::UserRole>>> m_grants;

@@ -66,8 +66,7 @@ void ProviderSignIn::ask(const ConnectionProfile &profile)
         m_question->apis.broker.get(
             contract::pathOf(contract::routes::authMethods), {}, &m_question->context,
             [this, server](const client::ApiResult<client::JsonResponse> &response) {
-                // Ignore errors. Older servers don't have this route, and any other error is
-                // reported when signing in.
+                // Ignore errors, because they are reported when signing in.
                 if (!response)
                     return;
                 m_asked = server;

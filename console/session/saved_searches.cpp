@@ -10,8 +10,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 const QString view = u"audit/searches"_s;
-/// The searches' secrets are stored under a separate key, so that older consoles can still read the
-/// searches themselves.
+/// The searches' secrets are stored under a separate key.
 const QString secretsView = u"audit/secrets-of-searches"_s;
 
 /// An end time with this value marks a relative period. The start is then a number of seconds

@@ -43,7 +43,6 @@ QString coveredText(const api::PathCheck &path, bool isPartial)
                             : path.state == api::PathState::Unknown
                                 ? tr("cannot be checked because there are no known secrets %1.")
                                 : tr("covers no known secrets %1.");
-    // Servers before 0.8.0 send no advice.
     const QString advice = path.advice.isEmpty() && path.isMistake() ? path.text : path.advice;
     return u"%1 %2"_s.arg(verdict.arg(place), advice).trimmed();
 }

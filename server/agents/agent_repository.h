@@ -38,7 +38,7 @@ struct Heartbeat
     /// If unset, the agent's stored version is left unchanged.
     std::optional<QString> version = {};
     /// The agent's stores, in the format of docs/agent-protocol.md. A store that isn't working has
-    /// a `trouble` member. Unset for older agents, which don't report their stores.
+    /// a `trouble` member. Unset if the agent doesn't report its stores.
     std::optional<QJsonArray> stores = {};
     QStringList abilities = {};
 };

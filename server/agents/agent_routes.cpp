@@ -210,7 +210,7 @@ void addAgentRoutes(Routes &routes, const services::AgentLifecycle &lifecycle)
     });
 
     routes.post(paths::agentHeartbeat, agentPoll, [&](const Request &request) {
-        // Older agents send no body.
+        // The body is optional.
         storage::Heartbeat beat;
         readOptionalBody(request, Strictness::Lenient, [&](ObjectReader &body) {
             beat.version = body.text(u"agent_version");

@@ -77,7 +77,7 @@ bool isOfVault(const api::JobPayload &payload)
     return payload.providerType == "vault"_L1;
 }
 
-/// Infers `exists` from the version for 0.2.0 agents, which don't report it. In Vault, deleted
+/// Infers `exists` from the version if the agent doesn't report it. In Vault, deleted
 /// secrets have versions too, so `exists` stays unset if Vault returned a version.
 storage::WriteRecord withExistence(const api::Job &job, storage::WriteRecord record)
 {
@@ -110,7 +110,7 @@ JobOutcome verifiedOutcome(const api::Job &job, JobOutcome outcome)
     return outcome;
 }
 
-/// Builds the job's report. Older agents only send the versions for a patch, so the secret's states
+/// Builds the job's report. If the agent only sends the versions for a patch, the secret's states
 /// are derived from those. In Vault, version 0 means that the secret doesn't exist.
 JobReport reportOf(const api::Job &job, const api::JobPayload &payload, const JobOutcome &outcome)
 {

@@ -15,9 +15,8 @@ namespace sb::services {
 struct WorkflowEdit
 {
     api::Workflow workflow = {};
-    /// The optional fields that the request body omits. They keep their values, because older
-    /// clients don't know about them. The exceptions are the description and the approver role:
-    /// omitting those has always cleared them.
+    /// The optional fields that the request body omits. They keep their values, except for the
+    /// description and the approver role, which are cleared.
     QStringList absent = {};
     ProtectedFolders folders = ProtectedFolders::Follow;
 };

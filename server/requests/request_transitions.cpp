@@ -90,7 +90,7 @@ bool requests::approveAtQuorum(Transaction &tx, const domain::RequestJob &job,
     //
     // `found_secret`: if the secret was known to exist at any time since submission, an approver
     // may have seen that, so the job must not create it. AWS secrets without a value are exempt,
-    // because older agents list them but treat them as absent when writing.
+    // because an agent may list them but treat them as absent when writing.
     static const QString approveRequest = uR"(
         WITH approved AS (
             UPDATE access_requests r

@@ -160,8 +160,7 @@ struct UndoPreview
 {
     /// The same warning codes as in AccessRequest::warnings.
     QStringList warnings = {};
-    /// The value to submit with the undo once the requester has accepted the warnings. Servers up
-    /// to version 0.4.0 neither send nor accept it.
+    /// The value to submit with the undo once the requester has accepted the warnings.
     std::optional<bool> overwriteNewer = {};
 
     bool operator==(const UndoPreview &) const = default;
@@ -212,9 +211,8 @@ struct AccessRequest
     QString targetProviderType = {};
     QJsonObject targetProviderConfig = {};
     QString targetSecretRef = {};
-    /// Not sent by servers up to version 0.3.0.
     std::optional<QUuid> secretId = {};
-    /// The display name (shared/api/secret_name.h). Not sent by servers up to version 0.4.0.
+    /// The display name (shared/api/secret_name.h).
     QString secretName = {};
     /// An empty list in a read request means all keys of the secret.
     QStringList targetKeys = {};
@@ -253,10 +251,9 @@ struct AccessRequest
     /// The store name that voters see. As long as no such store exists, this is the name that the
     /// requester typed.
     std::optional<QString> clusterName = {};
-    /// The request is for the unnamed store. Set it to true or leave it unset, because servers up
-    /// to version 0.4.0 reject this member.
+    /// The request is for the unnamed store.
     std::optional<bool> unnamedStore = {};
-    /// Unset while the request has no store. Not sent by servers up to version 0.4.0.
+    /// Unset while the request has no store.
     std::optional<QUuid> storeId = {};
     /// The store's current name and its aliases. Only used within the server.
     QStringList storeNames = {};
@@ -337,7 +334,7 @@ struct AccessRequest
     int approveCount = 0;
     /// Set only if the request has several approver groups.
     std::optional<Quorum> quorum = {};
-    /// Set only if the caller asks for it. Not sent by servers up to version 0.5.0.
+    /// Set only if the caller asks for it.
     std::optional<PossibleApprovers> possibleApprovers = {};
     /// Set only if the request received an emergency approval.
     std::optional<Emergency> emergency = {};
@@ -354,7 +351,7 @@ struct AccessRequest
     /// Whether the caller can still cancel or reject the request. Not set in lists.
     std::optional<bool> mayCancel = {};
     std::optional<bool> mayReject = {};
-    /// Not set in lists, or by servers up to version 0.2.0.
+    /// Not set in lists.
     std::optional<bool> mayCorrect = {};
     std::optional<bool> mayComment = {};
     std::optional<bool> mayUndo = {};
@@ -379,7 +376,7 @@ struct AccessRequest
     QStringList signatures = {};
     /// The agent's proof that it has executed the order, in base64.
     QString receipt = {};
-    /// Not sent by servers up to version 0.3.0.
+    /// Lists only include it on request.
     std::optional<RequestSummary> summary = {};
     /// Only for the requester of a pending request. Not set in lists.
     std::optional<Reminders> reminders = {};

@@ -57,13 +57,13 @@ struct Agent
     /// In lower-case hexadecimal.
     QString publicKeySha256 = {};
     int claimedJobs = 0;
-    /// The stores reported in the agent's last heartbeat. Older agents don't report any.
+    /// The stores reported in the agent's last heartbeat. A custom agent may report none.
     std::vector<AgentStore> stores = {};
     /// Describes any problem with the agent's reported or missing stores, and how to fix it.
     QString storeNote = {};
     /// What the agent can do beyond the first version of the protocol, such as `generate`.
     QStringList abilities = {};
-    /// `online`, `never connected`, `offline` or `revoked`. Older servers don't send it.
+    /// `online`, `never connected`, `offline` or `revoked`.
     QString statusText = {};
     /// The raw response, which clients keep for display.
     QJsonObject source = {};

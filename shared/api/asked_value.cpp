@@ -40,18 +40,11 @@ QString missingSuppliers(const AskedValues &values)
 
 QString destinationOf(const WantedValue &wanted)
 {
-    // The secret's name includes the store and mount. Older servers don't send it, so we list those
-    // separately.
-    const bool hasName = !wanted.secretName.isEmpty();
-    QString text =
-        hasName ? wanted.secretName : QString(wanted.providerType + u' ' + wanted.effectiveRef);
+    QString text = wanted.secretName;
     // Show all of these, because the requester chooses them, and the same path elsewhere is a
     // different secret.
-    for (const auto &[title, name] :
-         {std::pair(u"store"_s, hasName ? QString() : wanted.clusterName),
-          std::pair(u"KV mount"_s, hasName ? QString() : wanted.kvMount),
-          std::pair(u"project"_s, wanted.projectName),
-          std::pair(u"environment"_s, wanted.environment)}) {
+    for (const auto &[title, name] : {std::pair(u"project"_s, wanted.projectName),
+                                      std::pair(u"environment"_s, wanted.environment)}) {
         if (!name.isEmpty())
             text += u", %1 %2"_s.arg(title, core::quoted(name));
     }

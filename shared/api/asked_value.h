@@ -68,7 +68,7 @@ struct WantedValue
     QString clusterName = {};
     QString kvMount = {};
     QString effectiveRef = {};
-    /// The display name (shared/api/secret_name.h). Not sent by servers up to version 0.4.0.
+    /// The display name (shared/api/secret_name.h).
     QString secretName = {};
     QString projectName = {};
     QString environment = {};

@@ -34,7 +34,7 @@ struct DiscoveredSecret
     QString providerType = {};
     /// The full reference, kvPrefix included.
     QString secretRef = {};
-    /// The display name (shared/api/secret_name.h). Not sent by servers up to version 0.4.0.
+    /// The display name (shared/api/secret_name.h).
     QString secretName = {};
     QJsonObject providerConfig = {};
     /// The environment that the secret belongs to, and its project. Both are unset if no

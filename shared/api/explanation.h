@@ -156,7 +156,7 @@ struct AgentCount
 struct Explanation
 {
     Location location = {};
-    /// The display name (shared/api/secret_name.h). Not sent by servers up to version 0.4.0.
+    /// The display name (shared/api/secret_name.h).
     QString secretName = {};
     ProjectEnvironment targetScope = {};
     /// Unset if the default workflow applies.

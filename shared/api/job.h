@@ -70,7 +70,7 @@ struct Job
     std::optional<QUuid> requestId = {};
     /// The access request's secret and requester are set only if the caller may see that request.
     QString secretRef = {};
-    /// The display name (shared/api/secret_name.h). Not sent by servers up to version 0.4.0.
+    /// The display name (shared/api/secret_name.h).
     QString secretName = {};
     /// Set for a request's job, and also for the discovery of a single secret.
     std::optional<QUuid> secretId = {};

@@ -11,9 +11,8 @@ namespace sb::api {
 /// An agent with this ability passes every character of a name to its store literally.
 inline constexpr QStringView anyNamesAbility = u"any_names";
 
-/// True for a name that servers up to version 0.4.0 rejected. An agent without the `any_names`
-/// ability either rejects such a name too, or may put it in a URL unencoded and so reach a
-/// different secret.
+/// True for a name that needs the `any_names` ability. An agent without it either rejects such a
+/// name, or may put it in a URL unencoded and so reach a different secret.
 [[nodiscard]] inline bool needsAnyNames(QStringView providerType, QStringView name)
 {
     const QStringView special =

@@ -95,8 +95,7 @@ struct AgentStats
     int active = 0;
     int stale = 0;
     int revoked = 0;
-    /// New agents that have never connected and aren't stale yet. Older servers count them as
-    /// active.
+    /// New agents that have never connected and aren't stale yet.
     int neverConnected = 0;
 
     bool operator==(const AgentStats &) const = default;

@@ -26,7 +26,6 @@ struct Policy
     core::Timestamp createdAt = {};
     core::Timestamp updatedAt = {};
     /// Where the policy applies, such as `Folder crm/prod/` or `Every production environment`.
-    /// Servers before version 0.6.0 send neither this nor `needsText`.
     QString whereText = {};
     /// What the policy's workflow requires, such as `2 approvals from team-leads`.
     QString needsText = {};

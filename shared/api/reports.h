@@ -147,7 +147,7 @@ struct RequestReportRow
     QString reviewedBy = {};
     std::optional<core::Timestamp> reviewedAt = {};
     QString reviewComment = {};
-    /// The display name (shared/api/secret_name.h). Not sent by servers up to version 0.4.0.
+    /// The display name (shared/api/secret_name.h).
     QString secretName = {};
     /// These two mean the same as in AccessRequest.
     bool deletesSecret = false;

@@ -1,5 +1,5 @@
 // Describes a rule: where a policy applies, and what its workflow requires. The server describes
-// saved rules. Clients use these functions for unsaved rules and for rules from older servers.
+// saved rules. Clients use these functions for unsaved rules.
 #pragma once
 
 #include "shared/api/secret_name.h"

@@ -61,7 +61,7 @@ struct SecretDetails
     /// Can differ from the requested ID if the secret had two IDs.
     QUuid id = {};
     Location location = {};
-    /// The display name (shared/api/secret_name.h). Not sent by servers up to version 0.4.0.
+    /// The display name (shared/api/secret_name.h).
     QString secretName = {};
     /// The environment that claims the secret, with its project.
     std::optional<QUuid> projectId = {};
@@ -103,7 +103,7 @@ struct SecretDetails
     /// See DiscoveredSecret::tags.
     std::vector<RequestTag> tags = {};
     /// The IDs of secrets with the same name in the project's other environments, limited to those
-    /// that the caller may list. Not sent by servers up to version 0.5.0.
+    /// that the caller may list.
     QStringList siblings = {};
     /// Describes what is missing from the history for this caller. Empty if it's complete.
     QString historyNote = {};
@@ -264,7 +264,6 @@ struct RequestDraft
     QStringList targetKeys = {};
     /// The subset of `targetKeys` that a patch removes.
     QStringList removedKeys = {};
-    /// Set it to true or leave it unset, because servers up to version 0.5.0 reject this member.
     std::optional<bool> deletesSecret = {};
 
     bool operator==(const RequestDraft &) const = default;
@@ -294,7 +293,7 @@ struct RequestPreview
     QString secretForm = {};
     /// Unset if no discovery or request has named the secret.
     std::optional<QUuid> secretId = {};
-    /// The display name (shared/api/secret_name.h). Not sent by servers up to version 0.4.0.
+    /// The display name (shared/api/secret_name.h).
     QString secretName = {};
     KeyChanges keyChanges = {};
     /// The draft's keys that someone else has changed since the caller last revealed or changed

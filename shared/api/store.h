@@ -92,15 +92,13 @@ struct Store
     /// The store's own discovery interval, if it has one. In a request that changes the store, 0
     /// removes the interval, and an unset value leaves it unchanged.
     std::optional<int> discoverIntervalSeconds = {};
-    /// The interval that is in effect. Unset while automatic discovery is off. Older servers don't
-    /// send it.
+    /// The interval that is in effect. Unset while automatic discovery is off.
     std::optional<int> discoverEverySeconds = {};
     /// The end of the last discovery that succeeded.
     std::optional<core::Timestamp> lastDiscoveryAt = {};
     /// Explains why the last discovery failed, which places it couldn't list, or why no discovery
     /// can run.
     QString discoveryNote = {};
-    /// Older servers don't send it.
     std::optional<OpenEnum<StoreHealth>> health = {};
     /// For example `13 secrets found.`, or the cause of the problem.
     QString healthText = {};

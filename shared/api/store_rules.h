@@ -17,8 +17,8 @@ inline constexpr QStringView keyOfPlainSecret = u"value";
 
 /// If `target_provider_config` has this member, the value of `keyOfPlainSecret` replaces the whole
 /// secret, even if the secret is a JSON object. Unlike the options in provider_types.h, it isn't
-/// part of the secret's location, and only a patch can have it. Older agents fail a job that has an
-/// unknown option.
+/// part of the secret's location, and only a patch can have it. An agent fails a job that has an
+/// option it doesn't know.
 inline constexpr QStringView wholeValueOption = u"wholeValue";
 inline constexpr QStringView typeWithWholeValues = u"aws-sm";
 

@@ -63,8 +63,7 @@ struct Workflow
     std::int64_t revision = 1;
     core::Timestamp createdAt = {};
     core::Timestamp updatedAt = {};
-    /// What the workflow requires, such as `2 approvals from team-leads`. Not sent by servers
-    /// before version 0.6.0.
+    /// What the workflow requires, such as `2 approvals from team-leads`.
     QString needsText = {};
     /// The raw response, which clients keep for display.
     QJsonObject source = {};

@@ -33,7 +33,6 @@ sb_add_library(sb_client
         role_api.cpp
         rule_api.cpp
         second_factor_api.cpp
-        server_features.cpp
         trust_api.cpp
         user_api.cpp
         user_session_api.cpp

@@ -219,8 +219,7 @@ public:
     void heartbeat(const QString &version, const std::vector<ServedStore> &stores, QObject *context,
                    ApiCallback<std::optional<std::chrono::seconds>> callback) const;
     /// Waits up to `wait` for a job that `leftOut` does not exclude. Returns nullopt if there is
-    /// none. Older servers ignore `leftOut` and may return an excluded job. Without `leftOut`, the
-    /// call has no body.
+    /// none. Without `leftOut`, the call has no body.
     void claim(std::chrono::seconds wait, const std::optional<LeftOut> &leftOut, QObject *context,
                ApiCallback<std::optional<ClaimedJob>> callback) const;
     /// Returns the time left on the renewed lease.

@@ -252,7 +252,7 @@ std::optional<ApiError> errorIn(const HttpResponse &response, QByteArrayView acc
         return std::nullopt;
     if (status >= 400 && isRefusalOfServer(response))
         return refusalOf(response);
-    // This text is the only way to recognize the redirect that released servers send.
+    // This text is the only way to recognize the server's own redirect.
     if (status == 308 && response.text().startsWith("Behind a proxy, a path must not"))
         return ApiError::malformed(u"The server received a path containing // or escaped letters. "
                                    u"Check the server address and how the proxy rewrites paths."_s,

@@ -24,7 +24,6 @@ struct AuditFilter
     QString secretId = {};
     /// For display. Not sent to the server.
     QString secretName = {};
-    /// Servers up to version 0.4.0 reject this filter.
     bool withoutJobSteps = false;
 
     bool operator==(const AuditFilter &) const = default;
@@ -38,7 +37,7 @@ public:
 
     /// Newest first.
     const Method<Page<api::AuditEvent>, AuditFilter, PageRequest> list;
-    /// Lists all actors of events. Older servers return 404.
+    /// Lists all actors of events.
     const Method<Page<api::AuditActor>, PageRequest> actors;
 };
 

@@ -146,8 +146,7 @@ QString queryText(const Query &query)
 
 void BrokerClient::callWithProof(const ApiCall &call, QObject *context, HttpCallback callback) const
 {
-    callback = joiningPageParts(m_channel, call, context,
-                                m_features.explaining(call, context, std::move(callback)));
+    callback = joiningPageParts(m_channel, call, context, std::move(callback));
     if (!m_proofRequest)
         return m_channel.call(call, context, std::move(callback));
     m_channel.call(call, context,

@@ -4,7 +4,6 @@
 
 #include "shared/api/access_request.h"
 #include "shared/client/api_channel.h"
-#include "shared/client/server_features.h"
 #include "shared/codec/json_reader.h"
 #include "shared/core/secret_bytes.h"
 #include "shared/core/timestamp.h"
@@ -106,8 +105,6 @@ public:
     /// `client` must outlive this object.
     BrokerClient(HttpClient &client, const QUrl &server) : m_channel(client, server) {}
 
-    [[nodiscard]] const ServerFeatures &features() const { return m_features; }
-
     /// Sets the bearer token of all later calls. An empty token sends none.
     void setToken(core::SecretBytes token) { m_token = std::move(token); }
 
@@ -174,7 +171,6 @@ private:
     void callWithProof(const ApiCall &call, QObject *context, HttpCallback callback) const;
 
     ApiChannel m_channel;
-    ServerFeatures m_features{m_channel};
     core::SecretBytes m_token;
     /// Shared with pending calls.
     std::shared_ptr<Observer> m_observer = std::make_shared<Observer>();

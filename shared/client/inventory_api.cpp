@@ -14,34 +14,6 @@ namespace names = contract::query_names;
 
 namespace {
 
-/// True if the server rejected the call because it does not know this parameter.
-bool isUnknownQuery(const ApiError &error, const QString &name)
-{
-    return error.error.code == core::ErrorCode::InvalidQuery &&
-           std::ranges::contains(error.error.details, name, &core::ErrorDetail::pointer);
-}
-
-SecretFilter withoutKeys(SecretFilter filter)
-{
-    filter.withKeys = false;
-    return filter;
-}
-
-SecretFilter withoutSorting(SecretFilter filter)
-{
-    filter.order.reset();
-    return filter;
-}
-
-SecretFilter withoutSearch(SecretFilter filter)
-{
-    const QString first = filter.search.section(u' ', 0, 0, QString::SectionSkipEmpty);
-    filter.search.clear();
-    if (filter.refPrefix.isEmpty())
-        filter.refPrefix = first;
-    return filter;
-}
-
 core::Result<Page<api::DiscoveredSecret>> itemsFrom(const codec::JsonNode &node)
 {
     Page<api::DiscoveredSecret> page;
@@ -179,24 +151,14 @@ void InventoryApi::secrets(const SecretFilter &filter, const PageRequest &page, 
         query.emplace_back(names::label, label);
     if (filter.order)
         query.emplace_back(names::sort, api::OpenEnum<api::SecretOrder>(*filter.order).text());
-    m_broker.exchange(pageOf(contract::pathOf(routes::secrets), page, filters(query)), context,
-                      [this, filter, withKeys, page, context, callback = std::move(callback)](
-                          const ApiResult<DocumentResponse> &response) {
-                          if (!response && filter.order &&
-                              (isMissingFeature(response.error()) ||
-                               response.error().error.code == core::ErrorCode::InvalidQuery))
-                              return secrets(withoutSorting(filter), page, context, callback);
-                          if (!response && withKeys &&
-                              (isMissingFeature(response.error()) ||
-                               isUnknownQuery(response.error(), names::withKeys)))
-                              return secrets(withoutKeys(filter), page, context, callback);
-                          if (!response && isUnknownQuery(response.error(), names::search))
-                              return secrets(withoutSearch(filter), page, context, callback);
-                          auto found = objectIn(response, itemsFrom);
-                          if (found)
-                              found->nextCursor = response->nextCursor;
-                          callback(std::move(found));
-                      });
+    m_broker.exchange(
+        pageOf(contract::pathOf(routes::secrets), page, filters(query)), context,
+        [callback = std::move(callback)](const ApiResult<DocumentResponse> &response) {
+            auto found = objectIn(response, itemsFrom);
+            if (found)
+                found->nextCursor = response->nextCursor;
+            callback(std::move(found));
+        });
 }
 
 } // namespace sb::client

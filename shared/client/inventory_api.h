@@ -13,8 +13,7 @@ namespace sb::client {
 /// Empty fields do not filter.
 struct SecretFilter
 {
-    /// Words to look for in the path, store, mount or provider. Version 0.1.0 servers can't search,
-    /// so they return the secrets whose path starts with the first word.
+    /// Words to look for in the path, store, mount or provider.
     QString search = {};
     QString clusterName = {};
     QString provider = {};
@@ -27,7 +26,6 @@ struct SecretFilter
     bool withKeys = false;
     std::optional<core::Timestamp> dueBefore = {};
     bool changedOutside = false;
-    /// Servers up to version 0.4.0 always sort by name.
     std::optional<api::SecretOrder> order = {};
 };
 

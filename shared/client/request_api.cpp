@@ -40,7 +40,6 @@ Query queryOf(const RequestFilter &filter)
                     {names::withSummary, filter.withSummary ? u"true"_s : QString()}});
 }
 
-constexpr QStringView seenApprovalsMember = u"approve_count";
 constexpr QStringView seenWarningsMember = u"seen_warnings";
 constexpr QStringView seenCommentsMember = u"seen_comments";
 
@@ -56,12 +55,6 @@ bool pointsAtMember(const ApiError &error, QStringView member)
 {
     return std::ranges::contains(error.error.details, QString(u'/' + member.toString()),
                                  &core::ErrorDetail::pointer);
-}
-
-/// True if the server rejected the body because it does not know this member.
-bool isUnknownMember(const ApiError &error, QStringView member)
-{
-    return error.error.code == core::ErrorCode::InvalidField && pointsAtMember(error, member);
 }
 
 /// True if JSON can carry the value as a string: UTF-8 without U+0000. Other values are sent in
@@ -254,12 +247,6 @@ auto callWithText(const char *route, QStringView member)
 
 } // namespace
 
-bool lacksSummaries(const ApiError &error)
-{
-    return std::ranges::contains(error.error.details, names::withSummary,
-                                 &core::ErrorDetail::pointer);
-}
-
 bool isUnseenWarning(const ApiError &error)
 {
     return error.error.code == core::ErrorCode::PreconditionFailed &&
@@ -374,26 +361,13 @@ void RequestApi::approve(const QUuid &id, const ApprovalVote &vote, const KeyTex
         .fieldIfPresent(u"comment", vote.comment)
         .fieldIfPresent(u"signature", vote.signature);
     if (vote.seenApprovals)
-        json.field(seenApprovalsMember, *vote.seenApprovals);
+        json.field(u"approve_count", *vote.seenApprovals);
     if (vote.deletesSecret)
         json.field(u"deletes_secret", true);
     writeSeen(json, vote);
     json.endObject();
-    auto take = [this, id, vote, key, context,
-                 callback = std::move(callback)](ApiResult<api::AccessRequest> response) {
-        // Older servers reject the members that they don't know, so retry without them.
-        ApprovalVote older = vote;
-        if (!response && vote.seenWarnings && isUnknownMember(response.error(), seenWarningsMember))
-            older.seenWarnings.reset();
-        else if (!response && vote.seenApprovals &&
-                 isUnknownMember(response.error(), seenApprovalsMember))
-            older.seenApprovals.reset();
-        else
-            return callback(std::move(response));
-        approve(id, older, key, context, callback);
-    };
     m_broker.exchange(creation(contract::pathOf(routes::requestApprove, id), key, json.take()),
-                      context, converted<api::AccessRequest>(std::move(take)));
+                      context, converted<api::AccessRequest>(std::move(callback)));
 }
 
 void RequestApi::approveInEmergency(const QUuid &id, const EmergencyVote &vote, const KeyText &key,
@@ -412,16 +386,8 @@ void RequestApi::approveInEmergency(const QUuid &id, const EmergencyVote &vote, 
         json.endArray();
     }
     json.endObject();
-    auto take = [this, id, vote, key, context,
-                 callback = std::move(callback)](ApiResult<api::AccessRequest> response) {
-        if (response || !vote.seenWarnings ||
-            !isUnknownMember(response.error(), seenWarningsMember))
-            return callback(std::move(response));
-        approveInEmergency(id, {.reason = vote.reason, .signature = vote.signature}, key, context,
-                           callback);
-    };
     m_broker.exchange(creation(contract::pathOf(routes::requestEmergency, id), key, json.take()),
-                      context, converted<api::AccessRequest>(std::move(take)));
+                      context, converted<api::AccessRequest>(std::move(callback)));
 }
 
 } // namespace sb::client

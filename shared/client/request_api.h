@@ -40,17 +40,14 @@ struct RequestFilter
     /// Text to search for in the secret's name, its keys, the justification or the requester's
     /// name.
     QString search = {};
-    /// Servers up to version 0.3.0 reject this parameter, see lacksSummaries().
     bool withSummary = false;
 };
-
-[[nodiscard]] bool lacksSummaries(const ApiError &error);
 
 struct ApprovalVote
 {
     QString comment = {};
     /// The request's `approveCount` as the voter saw it. If it has changed, the server casts no
-    /// vote and responds with PreconditionFailed. Version 0.1.0 servers don't check this.
+    /// vote and responds with PreconditionFailed.
     std::optional<int> seenApprovals = {};
     /// Needed if the request has a signed order.
     QString signature = {};
@@ -58,7 +55,7 @@ struct ApprovalVote
     /// approved without this.
     bool deletesSecret = false;
     /// The request's `warnings` as the voter saw them. If the request has a new warning, the server
-    /// casts no vote and responds with PreconditionFailed. Servers before 0.9.0 don't check this.
+    /// casts no vote and responds with PreconditionFailed.
     std::optional<QStringList> seenWarnings = {};
     /// The IDs of the `colleagueComments` that the voter saw. If there's a new one, the server
     /// casts no vote and responds with PreconditionFailed.
@@ -159,7 +156,6 @@ public:
     /// Checks a draft without creating a request. It fails in the same cases as `submitPatch` would
     /// with empty values for these keys.
     const Method<void, RequestDraft, QStringList> checkPatch;
-    /// Older servers reject this call, see isMissingFeature().
     const Method<api::AccessRequest, RequestDraft, KeyText> submitDelete;
     /// If no keys are given, the request covers the whole secret.
     const Method<api::AccessRequest, RequestDraft, QStringList, KeyText> submitRead;

@@ -12,18 +12,12 @@ RoleApi::RoleApi(const BrokerClient &broker)
       create(broker, creationAt(routes::roles)),
       replace(broker,
               [](const api::Role &role, const EntityTag &tag) {
-                  // Use the newer route only if the description changed, because servers before
-                  // version 0.6.0 have only the route for permissions.
-                  const bool isDescribed =
-                      role.description != role.source.value(u"description").toString();
                   codec::JsonWriter json;
-                  json.beginObject().field(u"permissions", role.permissions);
-                  if (isDescribed)
-                      json.field(u"description", role.description);
-                  json.endObject();
-                  return change(contract::pathOf(
-                                    isDescribed ? routes::role : routes::rolePermissions, role.id),
-                                json.take(), tag);
+                  json.beginObject()
+                      .field(u"permissions", role.permissions)
+                      .field(u"description", role.description)
+                      .endObject();
+                  return change(contract::pathOf(routes::role, role.id), json.take(), tag);
               }),
       remove(broker, deletionAt(routes::role)), grants(broker, PagesAt{routes::userRoles}),
       grantsOf(broker, PagesAt{routes::userRolesOf}),

@@ -16,15 +16,14 @@ public:
     const Method<Versioned<api::Role>, QUuid> get;
     /// Sends the name, description and permissions of the role.
     const Method<api::Role, api::Role, KeyText> create;
-    /// Updates a role. Sends its permissions, and also its description if that differs from the one
-    /// in `source`.
+    /// Sends the role's permissions and description.
     const Method<void, api::Role, EntityTag> replace;
     const Method<void, QUuid> remove;
 
     const Method<Page<api::UserRole>, PageRequest> grants;
     /// Returns the grants of one user.
     const Method<Page<api::UserRole>, QUuid, PageRequest> grantsOf;
-    /// Returns the grants of one role. Servers before version 0.6.0 reject this call.
+    /// Returns the grants of one role.
     const Method<Page<api::UserRole>, QUuid, PageRequest> grantsOfRole;
     /// Sends the user, role and scope of the grant.
     const Method<api::UserRole, api::UserRole, KeyText> grant;

@@ -16,24 +16,11 @@ namespace routes = contract::routes;
 
 namespace {
 
-/// Adapts a workflow's body to the server's version. Older servers reject unknown members, so we
-/// drop the newer time settings if the server didn't send them to us. This is safe with a newer
-/// server, which would keep the old value of an omitted member, because such a server does send
-/// them.
-QByteArray adaptedToServerVersion(const api::Workflow &workflow, const QByteArray &body)
+/// Adds the settings that the user has cleared to a workflow's body, because the server keeps the
+/// current value of an omitted member.
+QByteArray withClearedSettings(const api::Workflow &workflow, const QByteArray &body)
 {
     const auto hasSent = [&](const QString &member) { return workflow.source.contains(member); };
-    QStringList unknown;
-    if (workflow.freshLoginSeconds == 0 && !hasSent(u"fresh_login_seconds"_s))
-        unknown.append(u"fresh_login_seconds"_s);
-    if (workflow.maxAccessSeconds == 0 && !hasSent(u"max_access_seconds"_s))
-        unknown.append(u"max_access_seconds"_s);
-    if (workflow.remindAfterSeconds == 0 && !hasSent(u"remind_after_seconds"_s))
-        unknown.append(u"remind_after_seconds"_s);
-    if (!workflow.source.isEmpty() && !hasSent(u"reveal_ttl_seconds"_s))
-        unknown.append(u"reveal_ttl_seconds"_s);
-    // Send cleared values explicitly, because the server keeps the current value of an omitted
-    // member.
     const bool dropsGroups = workflow.furtherGroups.empty() && hasSent(u"further_groups"_s);
     const bool dropsRole = !workflow.emergencyRoleId && hasSent(u"emergency_role_id"_s);
     QStringList emptied;
@@ -41,7 +28,7 @@ QByteArray adaptedToServerVersion(const api::Workflow &workflow, const QByteArra
         emptied.append(u"justification_pattern"_s);
     if (workflow.justificationHint.isEmpty() && hasSent(u"justification_hint"_s))
         emptied.append(u"justification_hint"_s);
-    if (unknown.isEmpty() && emptied.isEmpty() && !dropsGroups && !dropsRole)
+    if (emptied.isEmpty() && !dropsGroups && !dropsRole)
         return body;
     QJsonObject members = QJsonDocument::fromJson(body).object();
     if (dropsGroups)
@@ -50,8 +37,6 @@ QByteArray adaptedToServerVersion(const api::Workflow &workflow, const QByteArra
         members.insert(u"emergency_role_id"_s, api::noRoleId());
     for (const QString &member : emptied)
         members.insert(member, u""_s);
-    for (const QString &member : unknown)
-        members.remove(member);
     return QJsonDocument(members).toJson(QJsonDocument::Compact);
 }
 
@@ -126,9 +111,9 @@ api::DryRunCall dry_run::saving(const api::Workflow &workflow)
 {
     return workflow.id.isNull()
                ? dryRunPost(routes::workflows,
-                            adaptedToServerVersion(workflow, api::creationBody(workflow)))
+                            withClearedSettings(workflow, api::creationBody(workflow)))
                : dryRunPut(routes::workflow, workflow.id,
-                           adaptedToServerVersion(workflow, api::changeBody(workflow)));
+                           withClearedSettings(workflow, api::changeBody(workflow)));
 }
 
 api::DryRunCall dry_run::creating(const api::UserRole &grant)
@@ -184,14 +169,13 @@ RuleApi::RuleApi(const BrokerClient &broker)
     : workflows(broker, PagesAt{routes::workflows}), workflow(broker, callAt(routes::workflow)),
       createWorkflow(broker,
                      [](const api::Workflow &created, const KeyText &key) {
-                         return creation(
-                             contract::pathOf(routes::workflows), key,
-                             adaptedToServerVersion(created, api::creationBody(created)));
+                         return creation(contract::pathOf(routes::workflows), key,
+                                         withClearedSettings(created, api::creationBody(created)));
                      }),
       replaceWorkflow(broker,
                       [](const api::Workflow &changed, const EntityTag &tag) {
                           return change(contract::pathOf(routes::workflow, changed.id),
-                                        adaptedToServerVersion(changed, api::changeBody(changed)),
+                                        withClearedSettings(changed, api::changeBody(changed)),
                                         tag);
                       }),
       removeWorkflow(broker, deletionAt(routes::workflow)),

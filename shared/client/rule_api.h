@@ -52,8 +52,7 @@ public:
     const Method<api::Protection, api::ProtectionRemoval> unprotect;
     /// Returns who can approve requests of the policy.
     const Method<Page<api::PolicyApprover>, QUuid> approvers;
-    /// Returns who can approve the policy's requests in an emergency. Servers before version 0.6.0
-    /// respond with 400.
+    /// Returns who can approve the policy's requests in an emergency.
     const Method<Page<api::PolicyApprover>, QUuid> emergencyApprovers;
     /// Returns which policy and workflow would apply to the draft.
     const Method<api::Explanation, RequestDraft> simulate;

@@ -140,8 +140,8 @@ std::vector<api::Location> readingsOfName(const QString &name)
     const bool isType =
         parts->providerType.isEmpty() && parts->store && api::findProviderType(*parts->store);
     // A type's name normally means the type, because a store with that name is printed as
-    // `TYPE/STORE`. But older servers don't know the newer types, so those names can also mean a
-    // store.
+    // `TYPE/STORE`. But a store may be older than a type with `needsOwnStoreName`, so those
+    // names can also mean a store.
     const bool isOnlyType = isType && !api::factsOf(*parts->store).needsOwnStoreName;
     const QString namedType = isOnlyType ? *parts->store : parts->providerType;
     for (const QString &type : api::providerTypeNames()) {

@@ -303,30 +303,13 @@ private Q_SLOTS:
     {
         QFETCH(QJsonObject, payload);
         QFETCH(QString, words);
-        // A newer server sends no job for a store that the agent lacks.
-        m_fixture->plane.beOld();
+        // The real server sends no job for a store that the agent lacks.
+        m_fixture->plane.ignoreClaimFilters();
         const QUuid job = addDiscovery(payload);
         m_fixture->start();
         const JobEnd end = m_fixture->endOf(job);
         QCOMPARE(end.status, u"failed"_s);
         QVERIFY2(end.error.contains(words), qPrintable(end.error));
-        QVERIFY(m_fixture->plane.reports().empty());
-    }
-
-    void discoveryFailsOnOlderServerWithoutStoreName()
-    {
-        m_fixture->plane.intercept([](const ScriptedRequest &request) {
-            return request.body.contains(R"("cluster_name":"")")
-                       ? std::optional(ScriptedResponse{.status = 400,
-                                                        .body = R"({"error":"invalid_field"})"})
-                       : std::nullopt;
-        });
-        m_fixture->variables.erase(u"SB_CLUSTER_NAME"_s);
-        const QUuid job = addDiscovery({{u"target_provider_type"_s, u"file"_s}});
-        m_fixture->start();
-        const JobEnd end = m_fixture->endOf(job);
-        QCOMPARE(end.status, u"failed"_s);
-        QVERIFY2(end.error.contains(u"SB_CLUSTER_NAME"_s), qPrintable(end.error));
         QVERIFY(m_fixture->plane.reports().empty());
     }
 

@@ -301,8 +301,8 @@ private Q_SLOTS:
         QFETCH(QString, type);
         QFETCH(QJsonObject, payload);
         QFETCH(QString, error);
-        // A newer server sends no job for a store that the agent lacks.
-        m_fixture->plane.beOld();
+        // The real server sends no job for a store that the agent lacks.
+        m_fixture->plane.ignoreClaimFilters();
         const QUuid job = m_fixture->plane.addJob(type, payload);
         m_fixture->start();
         const JobEnd end = m_fixture->endOf(job);
@@ -321,7 +321,7 @@ private Q_SLOTS:
     void jobsAreCountedByType()
     {
         QFETCH(QByteArray, label);
-        m_fixture->plane.beOld();
+        m_fixture->plane.ignoreClaimFilters();
         const QUuid job = m_fixture->plane.addJob(
             QString::fromLatin1(QTest::currentDataTag()),
             {{u"target_provider_type"_s, u"vault"_s}, {u"target_secret_ref"_s, u"app"_s}});

@@ -53,32 +53,6 @@ private:
         return m_fixture->agent->probe(u"/readyz"_s);
     }
 
-    static void addServers()
-    {
-        QTest::addColumn<bool>("isOldServer");
-        QTest::addColumn<bool>("isStrictServer");
-        QTest::newRow("new server") << false << false;
-        QTest::newRow("old server") << true << false;
-        QTest::newRow("one that refuses the wish") << true << true;
-    }
-
-    /// Configures the server variant of the test row.
-    void beServer() const
-    {
-        QFETCH(bool, isOldServer);
-        QFETCH(bool, isStrictServer);
-        if (isOldServer)
-            m_fixture->plane.beOld();
-        m_fixture->plane.intercept([isStrictServer](const ScriptedRequest &request) {
-            const bool hasExclusions =
-                request.target.endsWith("/jobs/claim") && !request.body.isEmpty();
-            return isStrictServer && hasExclusions
-                       ? std::optional(ScriptedResponse{.status = 400,
-                                                        .body = R"({"error":"invalid_field"})"})
-                       : std::nullopt;
-        });
-    }
-
     /// Gives the agent time by its own clock: it may claim four times between two heartbeats.
     [[nodiscard]] bool awaitHeartbeats(int count) const
     {
@@ -122,8 +96,6 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->secret(u"app"_s), writtenBundle);
     }
 
-    void readOnlyFileRootStillServesReads_data() { addServers(); }
-
     /// A read-only mount can be intended. Only patches wait, and only they cause a report.
     void readOnlyFileRootStillServesReads()
     {
@@ -131,7 +103,6 @@ private Q_SLOTS:
         m_fixture->writeSecret(u"db"_s, writtenBundle);
         // A directory in place of the lock file blocks writing, even for the root user.
         QVERIFY(QDir(m_fixture->root.path()).mkdir(u".lock"_s));
-        beServer();
         m_fixture->start();
         const auto readAll = [this] {
             const QUuid read = m_fixture->plane.addRead(u"file"_s, u"db"_s, {});
@@ -152,10 +123,8 @@ private Q_SLOTS:
         QVERIFY(awaitHeartbeats(4));
         QCOMPARE(readAll(), QString());
         QCOMPARE(readiness().first, 503);
-        QFETCH(bool, isOldServer);
         // A claim that was already on its way may get the job once more.
-        if (!isOldServer)
-            QVERIFY(m_fixture->plane.storeTroubles().size() <= 2);
+        QVERIFY(m_fixture->plane.storeTroubles().size() <= 2);
 
         QVERIFY(QDir(m_fixture->root.path()).rmdir(u".lock"_s));
         QCOMPARE(m_fixture->endOf(patch).status, u"succeeded"_s);
@@ -223,16 +192,11 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->endOf(job).status, u"succeeded"_s);
     }
 
-    void otherStoresAreServedWhileVaultIsSealed_data() { addServers(); }
-
-    /// An old server sends jobs for any store. All work waits then, but none is lost.
     void otherStoresAreServedWhileVaultIsSealed()
     {
-        QFETCH(bool, isOldServer);
         Kv2Server vault;
         m_fixture->variables[u"SB_VAULT_ADDR"_s] = vault.url().toString();
         m_fixture->variables[u"SB_VAULT_TOKEN"_s] = QString::fromLatin1(vault.token());
-        beServer();
         m_fixture->start();
         QTRY_COMPARE(readiness().first, 200);
         const auto isSealed = std::make_shared<std::atomic<bool>>(true);
@@ -242,16 +206,14 @@ private Q_SLOTS:
         const QUuid sealed = addPatch(u"vault"_s);
         QTRY_VERIFY(readiness().second.contains(vaultTrouble));
         const QUuid open = addPatch(u"file"_s);
-        if (!isOldServer)
-            QCOMPARE(m_fixture->endOf(open).status, u"succeeded"_s);
+        QCOMPARE(m_fixture->endOf(open).status, u"succeeded"_s);
         // Time for an agent that goes on claiming the job to show it.
         QVERIFY(awaitHeartbeats(8));
         QVERIFY(!m_fixture->plane.endOf(sealed));
         QCOMPARE(readiness().first, 503);
-        // A claim that was already on its way may get the job once more. The agent recognises an
-        // old server only when a later claim gets the job, too.
+        // A claim that was already on its way may get the job once more.
         const auto troubles = m_fixture->plane.storeTroubles().size();
-        QVERIFY2(troubles <= (isOldServer ? 3 : 2), QByteArray::number(troubles).constData());
+        QVERIFY2(troubles <= 2, QByteArray::number(troubles).constData());
         *isSealed = false;
         QCOMPARE(m_fixture->endOf(sealed).status, u"succeeded"_s);
         QCOMPARE(m_fixture->endOf(open).status, u"succeeded"_s);

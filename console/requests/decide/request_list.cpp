@@ -90,12 +90,8 @@ QString actionTextOf(const AccessRequest &request)
     const QString verb = !change.isEmpty()   ? QString(change + u':')
                          : request.isPatch() ? tr("Change")
                                              : tr("Read");
-    const QString text =
-        u"%1 %2"_s.arg(verb, keys.isEmpty() ? allKeysText(request) : keys.join(u", "_s));
-    // Older servers don't send the full secret name, which includes the store and mount, so add
-    // them here.
-    return oneLine(request.secretName.isEmpty() ? tr("%1 in %2").arg(text, storeText(request))
-                                                : text);
+    return oneLine(
+        u"%1 %2"_s.arg(verb, keys.isEmpty() ? allKeysText(request) : keys.join(u", "_s)));
 }
 
 /// If only some values were checked, returns a note that names them, so that the result doesn't

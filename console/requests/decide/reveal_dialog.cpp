@@ -67,7 +67,7 @@ RevealDialog::RevealDialog(Session &session, const api::AccessRequest &request, 
         {.subheading = terms, .afterLock = tr("The revealed values can no longer be shown.")});
     const QString secret = m_order && *m_order
                                ? tr("%1 (Locked)").arg(lock::placeText((*m_order)->order.secret))
-                               : locationText(request);
+                               : request.shownName();
     column().insertWidget(1, makePlainNotice(m_order, request, this));
     column().insertWidget(2, makeValueWarnings(request, this));
     showName(secret);

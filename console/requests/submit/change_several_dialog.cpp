@@ -86,14 +86,7 @@ ChangeSeveralDialog::ChangeSeveralDialog(Session &session, std::vector<SecretToC
     reasonField().setFocus();
     m_previewPause.setSingleShot(true);
     m_previewPause.callOnTimeout(this, &ChangeSeveralDialog::previewNext);
-    // Older servers don't support `unnamed_store`, so omit it and let them choose the store.
-    session.broker().features().has(u"/unnamed_store"_s, this, [this](bool isKnown) {
-        for (Entry &entry : m_entries) {
-            if (!isKnown)
-                entry.draft.unnamedStore.reset();
-        }
-        previewNext();
-    });
+    previewNext();
 }
 
 void ChangeSeveralDialog::addEntry(const SecretToChange &secret)

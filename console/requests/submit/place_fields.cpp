@@ -157,15 +157,6 @@ void PlaceFields::fill(const Place &place)
     m_cluster->setText(place.cluster);
     m_unnamedStoreType = place.isStoreUnnamed ? place.provider : QString();
     noteChange();
-    if (!place.isStoreUnnamed)
-        return;
-    // Older servers don't support `unnamed_store`, so omit it and let them choose the store.
-    m_session.broker().features().has(u"/unnamed_store"_s, this, [this](bool isKnown) {
-        if (isKnown)
-            return;
-        m_unnamedStoreType.clear();
-        noteChange();
-    });
 }
 
 PlaceFields::Texts PlaceFields::texts() const

@@ -4,7 +4,6 @@
 #include "console/style/text_style.h"
 #include "console/texts/secret_text.h"
 #include "shared/api/secret_name.h"
-#include "shared/client/server_features.h"
 #include "shared/model/permission.h"
 
 namespace sb::console {
@@ -172,14 +171,10 @@ void SecretChoice::resolveName(const std::function<void()> &then)
         name, m_naming, [this, name, provider, then](const auto &response) {
             if (!lacksPlace() || name != path() || provider != m_place.provider())
                 return;
-            if (response) {
+            if (response)
                 takeResolved(name, *response);
-            } else if (client::isMissingFeature(response.error())) {
-                // Older servers have no secret names, so the text must be a path.
-                m_isPlaceOfPath = true;
-            } else if (!api::isPlainPath(name)) {
+            else if (!api::isPlainPath(name))
                 Q_EMIT nameRefused(problemText(response.error()));
-            }
             if (then && !lacksPlace())
                 then();
         });

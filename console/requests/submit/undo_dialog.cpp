@@ -32,7 +32,7 @@ UndoDialog::UndoDialog(Session &session, const api::AccessRequest &request, Star
         sendButton().setText(tr("Submit &correction"));
     }
     auto *facts = new FactArea(tr("Change"), this);
-    facts->facts().setFacts({{tr("Secret"), locationText(request), true},
+    facts->facts().setFacts({{tr("Secret"), request.shownName(), true},
                              {tr("Environment"), request.environment.value_or(QString())},
                              {tr("Keys"), request.targetKeys.join(u", "_s), true}});
     column().insertWidget(1, facts);

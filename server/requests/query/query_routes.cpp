@@ -71,8 +71,6 @@ void addRequestQueryRoutes(Routes &routes, const services::RequestQuery &query,
         });
 
     routes.get(paths::request, [&](const Request &request) {
-        // This is a Prefer header because older servers ignore unknown preferences, but would
-        // reject an unknown query parameter.
         const bool withApprovers = preferenceOf(request, "approvers").has_value();
         auto found = orRefuse(query.getWithValueChecks(request.call, idOf(request), withApprovers));
         found.url = api::requestUrl(pagesUrl, found.id);

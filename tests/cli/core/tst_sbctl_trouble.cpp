@@ -264,22 +264,6 @@ private Q_SLOTS:
         QVERIFY2(inbox.hasNext("Could not check") && inbox.hasNext("Not today."), inbox.shown());
     }
 
-    void inboxShowsServerVersionRequiredForSection()
-    {
-        const ScriptedHttpServer server([](const ScriptedRequest &asked) -> ScriptedResponse {
-            if (asked.target.contains("awaits_me"))
-                return {.status = 400,
-                        .body = R"({"error":"invalid_field","message":"unknown","errors":[)"
-                                R"({"detail":"is not known here","pointer":"awaits_me"}]})"};
-            return {.body = asked.target.endsWith("openapi.json")
-                                ? R"({"info":{"version":"0.7.0"}})"
-                                : "[]"};
-        });
-        Terminal inbox(programPath(u"sbctl"_s), {u"inbox"_s}, environmentFor(server), 200);
-        QCOMPARE(inbox.exitCode(), 0);
-        QVERIFY2(inbox.hasNext("Upgrade it to version 0.8.0"), inbox.shown());
-    }
-
     void nonIdempotentCallIsNotRetried()
     {
         const ScriptedHttpServer server(

@@ -34,7 +34,6 @@ private Q_SLOTS:
     void agentsCanBeCreatedListedAndRevoked();
     void discoveredSecretsAreListed();
     void watchReportsTheOutcome();
-    void scriptsWrittenForFirstReleaseStillWork();
     void passwordChangeAndLogoutEndSession();
 
     void cleanupTestCase() { m_fixture.reset(); }
@@ -432,22 +431,6 @@ void TestSbctl::watchReportsTheOutcome()
     const SbctlRun watched = m_fixture->run(u"developer"_s, {u"request"_s, u"watch"_s, id});
     QCOMPARE(watched.exitCode, 1);
     QVERIFY2((watched.out + watched.error).contains("failed"), watched.out.constData());
-}
-
-void TestSbctl::scriptsWrittenForFirstReleaseStillWork()
-{
-    QTemporaryDir place;
-    QProcessEnvironment environment = m_fixture->environmentOf(u"script"_s);
-    environment.insert(u"PLACE"_s, place.path());
-    environment.insert(u"KEYS"_s, m_fixture->programs.directory() + u"/server/keys"_s);
-    environment.insert(u"SBCTL"_s, test::programPath(u"sbctl"_s));
-    QProcess script;
-    script.setProcessEnvironment(environment);
-    script.setProcessChannelMode(QProcess::MergedChannels);
-    script.start(u"bash"_s,
-                 {qEnvironmentVariable("SB_SOURCE_DIR") + u"/tests/cli/released_commands.sh"_s});
-    QVERIFY(script.waitForFinished(480'000));
-    QVERIFY2(script.exitCode() == 0, script.readAll().constData());
 }
 
 void TestSbctl::passwordChangeAndLogoutEndSession()

@@ -479,7 +479,7 @@ policies: [{name: hours, workflow: hours, selector: {secret_ref_prefix: test/hou
             shows(m_fixture->run(admin, {u"role"_s, u"delete"_s, u"security"_s}).error, "“both”"));
         piped(admin, u"grant add %1 security"_s.arg(m_fixture->programs.loginOf(admin).first));
 
-        // An older program does not send the groups.
+        // A client may omit the groups.
         QJsonObject workflow =
             QJsonDocument::fromJson(piped(admin, u"workflow show both -o json"_s)).object();
         workflow.remove(u"further_groups"_s);

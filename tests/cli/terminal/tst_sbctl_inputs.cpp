@@ -1,4 +1,4 @@
-// sbctl against a scripted server: what people type and set, and servers of earlier versions.
+// sbctl against a scripted server: what people type and set.
 #include "tests/cli/sbctl_fixture.h"
 #include "tests/support/fakes/scripted_http_server.h"
 #include "tests/support/fakes/test_authority.h"
@@ -28,9 +28,8 @@ struct Run
     QByteArray error = {};
 };
 
-/// Answers as version 0.1.0, which has no `fresh_login_seconds`, no `reveal_ttl_seconds`, no dry
-/// run and no groups.
-ScriptedResponse oldResponse(const ScriptedRequest &asked)
+/// Responds like a server with one user and one workflow.
+ScriptedResponse basicResponse(const ScriptedRequest &asked)
 {
     const QByteArray path = asked.target.mid(8).split('?').first();
     const QByteArray workflow =
@@ -46,8 +45,6 @@ ScriptedResponse oldResponse(const ScriptedRequest &asked)
                             "grants":[{"role_id":")" +
                         workflowId + R"(","role_name":"x","permissions":["workflow.edit"],
                             "scope":{}}]})"};
-    if (path == "openapi.json")
-        return {.body = R"({"info":{"version":"0.1.0"}})"};
     if (path.startsWith("workflows/"))
         return {.body = workflow};
     if (path == "workflows")
@@ -59,7 +56,7 @@ ScriptedResponse oldResponse(const ScriptedRequest &asked)
                : ScriptedResponse{.status = 404, .body = R"({"error":"not_found"})"};
 }
 
-QByteArray oldRequest()
+QByteArray pendingRequest()
 {
     return QByteArray(R"({"id":"ID","requester_id":"ID","requester_name":"A","type":"patch",
         "justification":"j","status":"pending","workflow_id":"ID","policy_id":"ID",
@@ -71,38 +68,6 @@ QByteArray oldRequest()
         .replace("ID", workflowId);
 }
 
-/// Refuses the first of these members or query parameters that a call has, as releases do.
-ScriptedResponse refusingNewer(const ScriptedRequest &asked)
-{
-    for (const QByteArray &name :
-         QByteArrayList{"/further_groups", "/emergency_role_id", "/remind_after_seconds",
-                        "/max_access_seconds", "/access_seconds", "/not_before", "/ends_at",
-                        "/never_ends", "/selector/environment_type", "/key_values/K/remove",
-                        "/key_values/K/ask", "running_access", "to_review", "with_reviews"}) {
-        if (asked.body.contains('"' + name.split('/').last() + '"') || asked.target.contains(name))
-            return {.status = 400,
-                    .body = R"({"error":"invalid_field","message":"unknown","errors":[
-                                {"detail":"is not known here","pointer":")" +
-                            name + "\"}]}"};
-    }
-    const QByteArray path = asked.target.mid(8).split('?').first();
-    if (path == "requests/" + workflowId)
-        return {.body = oldRequest()};
-    if (path == "requests")
-        return {.body = '[' + oldRequest() + ']'};
-    if (path == "user-roles")
-        return {.status = 201, .body = R"({"id":")" + workflowId + "\"}"};
-    if (path == "environments/" + workflowId)
-        return {.body = R"({"name":"live","id":")" + workflowId + "\"}"};
-    return path.endsWith("/roles") ? ScriptedResponse{.body = "[]"} : oldResponse(asked);
-}
-
-qsizetype versionCalls(const ScriptedHttpServer &server)
-{
-    return std::ranges::count(server.requests(), "/api/v1/openapi.json"_ba,
-                              &ScriptedRequest::target);
-}
-
 } // namespace
 
 class TestSbctlInputs : public QObject
@@ -112,193 +77,6 @@ class TestSbctlInputs : public QObject
 private Q_SLOTS:
 
     void initTestCase() { writeFile(m_dir.path(), u"token"_s, "sbt_token\n"); }
-
-    void exportDiffAndApplyWorkWithOlderServer()
-    {
-        const ScriptedHttpServer server(oldResponse);
-        const Run exported = run(server, {u"export"_s});
-        QVERIFY2(exported.exitCode == 0, exported.error.constData());
-        QVERIFY2(!exported.out.contains("fresh_login"), exported.out.constData());
-        QVERIFY2(!exported.out.contains("reveal_ttl"), exported.out.constData());
-        const QString file = writeFile(m_dir.path(), u"old.yaml"_s, exported.out);
-        const Run same = run(server, {u"diff"_s, u"-f"_s, file});
-        QVERIFY2(same.exitCode == 0, (same.out + same.error).constData());
-
-        // Such a server rejects members that it does not know.
-        const QString more = writeFile(m_dir.path(), u"more.yaml"_s,
-                                       "workflows: [{name: standard, min_approvers: 2, is_default: "
-                                       "true}, {name: strict, request_ttl_seconds: 2d, "
-                                       "wrap_ttl_approved_seconds: 600}]\n");
-        // This server can't tell whether a rule gets weaker.
-        const Run applied = run(server, {u"apply"_s, u"--yes"_s, u"--weaken"_s, u"-f"_s, more});
-        QVERIFY2(applied.exitCode == 0, (applied.out + applied.error).constData());
-        int changes = 0;
-        for (const ScriptedRequest &asked : server.requests()) {
-            if (asked.method == "GET" || asked.target.contains("dry-run"))
-                continue;
-            ++changes;
-            QVERIFY2(!asked.body.contains("fresh_login"), asked.body.constData());
-            QVERIFY2(!asked.body.contains("reveal_ttl"), asked.body.constData());
-            QVERIFY2(!asked.body.contains("further_groups"), asked.body.constData());
-            if (asked.method == "POST")
-                QCOMPARE(bodyOf(asked)[u"request_ttl_seconds"].toInt(), 2 * 86'400);
-        }
-        QCOMPARE(changes, 2);
-    }
-
-    void applySendsNoChangesIfServerLacksFeature_data()
-    {
-        QTest::addColumn<QByteArray>("text");
-        QTest::newRow("multiple approver roles")
-            << "workflows: [{name: w, further_groups: [{role: r}]}]"_ba;
-        QTest::newRow("emergencies") << "workflows: [{name: w, emergency_role: r}]"_ba;
-        QTest::newRow("reminders") << "workflows: [{name: w, remind_after_seconds: 4h}]"_ba;
-        QTest::newRow("rules based on environment type")
-            << "policies: [{name: p, workflow: standard, selector: {environment_type: prod}}]"_ba;
-        QTest::newRow("expiring grants")
-            << "grants: [{users: [a@example.org], role: r, until: 2097-01-10T00:00:00Z}]"_ba;
-    }
-
-    void applySendsNoChangesIfServerLacksFeature()
-    {
-        QFETCH(const QByteArray, text);
-        const ScriptedHttpServer server(oldResponse);
-        const QString file = writeFile(m_dir.path(), u"new.yaml"_s, "roles: [{name: r}]\n" + text);
-        const Run refused = run(server, {u"apply"_s, u"--yes"_s, u"-f"_s, file});
-        QVERIFY2(refused.error.contains("too old to support "_ba + QTest::currentDataTag()),
-                 refused.error.constData());
-        QCOMPARE(refused.exitCode, 1);
-        for (const ScriptedRequest &asked : server.requests())
-            QCOMPARE(asked.method, "GET"_ba);
-    }
-
-    void unsupportedFeaturesShareSameUpgradeMessage_data()
-    {
-        QTest::addColumn<QByteArray>("feature");
-        const auto row = [](const char *command, const char *feature) {
-            QTest::newRow(command) << QByteArray(feature);
-        };
-        row("workflow create w --further-group ID", "multiple approver roles");
-        row("workflow create w --emergency-role ID", "emergencies");
-        row("workflow create w --remind-after 4h", "reminders");
-        row("workflow update standard --max-access 4h", "timed access");
-        row("policy simulate file a --type read --for 4h", "timed access");
-        row("policy create p --workflow standard --match environment_type=prod",
-            "rules based on environment type");
-        row("environment set-type ID --type prod", "changing an environment's type");
-        row("grant add ID ID --until 14d", "expiring grants");
-        row("value list", "asking others for a value");
-        row("request list --running", "timed access");
-        row("request list --inbox --to-review", "emergencies");
-        row("request comment ID --text Why?", "comments");
-        row("request comments ID", "comments");
-        row("request emergency ID --reason Down", "emergencies");
-        row("request review ID --comment Fine", "emergencies");
-        row("request end-access ID", "timed access");
-        row("request correct ID --key K", "corrections");
-        row("request undo ID", "undoing a change");
-        row("request read file a --for 4h", "timed access");
-        row("request patch file a --generate K --not-before 2h", "scheduled changes");
-        row("request patch file a --remove K", "removing keys");
-        row("request patch file a --ask K=ana@example.org", "asking others for a value");
-    }
-
-    void unsupportedFeaturesShareSameUpgradeMessage()
-    {
-        QFETCH(const QByteArray, feature);
-        const ScriptedHttpServer server(refusingNewer);
-        const Run refused = run(server, wordsOf(QTest::currentDataTag()));
-        QCOMPARE(refused.error, "sbctl: This server is too old to support " + feature +
-                                    ". Upgrade it to version 0.3.0 or later.\n");
-        QCOMPARE(refused.exitCode, 1);
-        QVERIFY(versionCalls(server) <= 1);
-        // A change is not sent again without the part that the server has refused.
-        QVERIFY(std::ranges::count_if(server.requests(), [](const ScriptedRequest &asked) {
-                    return asked.method != "GET" && !asked.target.endsWith("/dry-run");
-                }) <= 1);
-    }
-
-    void storeAndDueDateCommandsRequireNewerServer()
-    {
-        const ScriptedHttpServer server(refusingNewer);
-        for (const char *command :
-             {"store list", "export --stores", "secret history ID", "secret set-due ID --never",
-              "secret set-watch ID --off", "environment set-watch ID --off",
-              "request patch file a --generate K --due 30d"}) {
-            const Run refused = run(server, wordsOf(command));
-            QVERIFY2(refused.exitCode == 1 && refused.error.contains("Upgrade it to version 0.4.0"),
-                     (command + refused.error).constData());
-        }
-        const QString file = writeFile(
-            m_dir.path(), u"watch.yaml"_s,
-            "projects: [{name: a, environments: [{name: b, watch: {outside_changes: true}}]}]");
-        QVERIFY(
-            run(server, {u"diff"_s, u"-f"_s, file}).error.contains("too old to support due dates"));
-    }
-
-    void secretShowWorksWithOlderServerButOmitsKeys()
-    {
-        const ScriptedHttpServer server([](const ScriptedRequest &asked) {
-            return asked.target.endsWith(workflowId)
-                       ? ScriptedResponse{.body = R"({"secret_ref":"a/b"})"}
-                       : oldResponse(asked);
-        });
-        const Run shown = run(server, wordsOf("secret show ID"));
-        QCOMPARE(shown.exitCode, 0);
-        QVERIFY2(shown.out.contains("a/b") &&
-                     shown.error.contains("too old to support viewing a secret's keys"),
-                 (shown.out + shown.error).constData());
-    }
-
-    void serverVersionDecidesWhether404MeansTooOld_data()
-    {
-        QTest::addColumn<QByteArray>("description");
-        QTest::addColumn<QByteArray>("command");
-        QTest::addColumn<int>("exitCode");
-        const QByteArray first = R"({"info":{"version":"0.1.0"}})";
-        const QByteArray second = R"({"info":{"version":"0.1.0"},"paths":{"/api/v1/dry-run":{}}})";
-        const QByteArray third = R"({"info":{"version":"0.3.0"}})";
-        const QByteArray redact = "request redact ID";
-        QTest::newRow("0.1.0 lacks it") << first << "overview"_ba << 1;
-        QTest::newRow("0.2.0 calls itself 0.1.0") << second << "overview"_ba << 5;
-        QTest::newRow("0.3.0 has it") << third << "request comments ID"_ba << 5;
-        QTest::newRow("0.3.0 lacks it") << third << redact << 1;
-        QTest::newRow("0.10.0 has it") << R"({"info":{"version":"0.10.0"}})"_ba << redact << 5;
-        const QByteArray confirm = "request confirm-removal ID --all --reason gone";
-        QTest::newRow("0.9.1 lacks a feature of 0.10.0")
-            << R"({"info":{"version":"0.9.1"}})"_ba << confirm << 1;
-        QTest::newRow("0.10.0 has its own feature")
-            << R"({"info":{"version":"0.10.0"}})"_ba << confirm << 5;
-        QTest::newRow("a proxy hides the version") << "<html>"_ba << redact << 5;
-    }
-
-    void serverVersionDecidesWhether404MeansTooOld()
-    {
-        QFETCH(const QByteArray, description);
-        QFETCH(const QByteArray, command);
-        QFETCH(const int, exitCode);
-        const ScriptedHttpServer server([&](const ScriptedRequest &asked) {
-            return asked.target.endsWith("openapi.json")
-                       ? ScriptedResponse{.body = description}
-                       : ScriptedResponse{.status = 404, .body = R"({"error":"not_found"})"};
-        });
-        const Run refused = run(server, wordsOf(command));
-        QCOMPARE(refused.exitCode, exitCode);
-        QCOMPARE(refused.error.contains("too old"), exitCode == 1);
-    }
-
-    void basicCommandsStillWorkWithOlderServer()
-    {
-        const ScriptedHttpServer server(refusingNewer);
-        QCOMPARE(run(server, wordsOf("request list")).exitCode, 0);
-        QCOMPARE(run(server, wordsOf("request timeline ID")).exitCode, 5);
-        QCOMPARE(versionCalls(server), 0);
-        const Run inbox = run(server, wordsOf("request list --inbox"));
-        QVERIFY2(inbox.out.contains(workflowId), inbox.error.constData());
-        QVERIFY(server.requests().back().target.contains("may_decide=true"));
-        const Run granted = run(server, wordsOf("grant add ID ID --until never"));
-        QVERIFY2(granted.exitCode == 0, granted.error.constData());
-    }
 
     void watchShowsProgressTextFromServer_data()
     {
@@ -324,7 +102,7 @@ private Q_SLOTS:
         QFETCH(const QByteArray, members);
         QFETCH(const QByteArray, shown);
         const QByteArray request =
-            oldRequest().replace(R"("pending")", members + R"(,"later":[1])");
+            pendingRequest().replace(R"("pending")", members + R"(,"later":[1])");
         const ScriptedHttpServer server(
             [&](const ScriptedRequest &) { return ScriptedResponse{.body = request}; });
         QProcessEnvironment environment = environmentFor(server);
@@ -344,12 +122,12 @@ private Q_SLOTS:
                 return ScriptedResponse{
                     .status = asked.method == "POST" ? 201 : 200,
                     .body = asked.method == "POST"
-                                ? oldRequest()
+                                ? pendingRequest()
                                 : R"({"warnings":["changed_since"],"overwrite_newer":true})"_ba};
             if (!asked.target.endsWith("requests/" + workflowId))
-                return oldResponse(asked);
+                return basicResponse(asked);
             return ScriptedResponse{.body = R"({"may_correct":true,"undoes_id":")" + workflowId +
-                                            "\"," + oldRequest().trimmed().sliced(1)};
+                                            "\"," + pendingRequest().trimmed().sliced(1)};
         });
         const QStringList words{u"request"_s, u"correct"_s, QString::fromLatin1(workflowId),
                                 u"--at-once"_s};
@@ -371,9 +149,9 @@ private Q_SLOTS:
         std::atomic<int> polls = 0;
         const ScriptedHttpServer server([&](const ScriptedRequest &asked) {
             if (!asked.target.contains("requests/" + workflowId))
-                return oldResponse(asked);
+                return basicResponse(asked);
             if (asked.method == "POST")
-                return ScriptedResponse{.body = oldRequest()};
+                return ScriptedResponse{.body = pendingRequest()};
             const QByteArray keys =
                 ++polls == 1
                     ? R"("is_refreshing":true,"keys":[])"_ba
@@ -381,7 +159,8 @@ private Q_SLOTS:
             const QByteArray more =
                 R"("may_decide":true,"key_changes":{"is_result":false,"summary_text":"x",)" + keys +
                 '}';
-            return ScriptedResponse{.body = oldRequest().replace(R"("may_decide":false)", more)};
+            return ScriptedResponse{.body =
+                                        pendingRequest().replace(R"("may_decide":false)", more)};
         });
         const Run voted = run(server, wordsOf("request approve ID"));
         QVERIFY2(voted.exitCode == 0 && voted.error.contains("has no key"),
@@ -398,9 +177,9 @@ private Q_SLOTS:
             const QByteArray keys =
                 R"("key_changes":{"is_result":false,"summary_text":"x","keys":[],"is_refreshing":)" +
                 isRefreshing + '}';
-            return oldRequest().replace(R"("warnings":[],"may_decide":false)",
-                                        R"("may_decide":true,)" + set + ',' + keys + ',' +
-                                            warnings);
+            return pendingRequest().replace(R"("warnings":[],"may_decide":false)",
+                                            R"("may_decide":true,)" + set + ',' + keys + ',' +
+                                                warnings);
         };
         const QByteArray waiting = memberWith("true", R"("warnings":[])");
         const QByteArray reported =
@@ -411,7 +190,7 @@ private Q_SLOTS:
                 return ScriptedResponse{.body = '[' + (++polls == 1 ? waiting : reported) + ']'};
             return asked.target.contains("requests/" + workflowId)
                        ? ScriptedResponse{.body = waiting}
-                       : oldResponse(asked);
+                       : basicResponse(asked);
         });
         const Run listed = run(server, wordsOf("request approve ID --set"));
         QVERIFY2(listed.error.contains("Misspelled."), listed.error.constData());
@@ -442,7 +221,7 @@ private Q_SLOTS:
             return asked.target.contains("/policies")
                        ? ScriptedResponse{.body =
                                               R"([{"id":"p","enabled":true,"workflow_id":"w"}])"}
-                       : oldResponse(asked);
+                       : basicResponse(asked);
         });
         const Run linted = run(server, {u"policy"_s, u"lint"_s});
         QVERIFY2(linted.error.contains("Could not check for rules"), linted.error.constData());
@@ -561,11 +340,6 @@ private:
     static QStringList wordsOf(QByteArray command)
     {
         return QString::fromLatin1(command.replace("ID", workflowId)).split(u' ');
-    }
-
-    static QJsonObject bodyOf(const ScriptedRequest &asked)
-    {
-        return QJsonDocument::fromJson(asked.body).object();
     }
 
     /// `assignments` stand before the command in a shell.

@@ -168,16 +168,6 @@ private Q_SLOTS:
         QCOMPARE(events, trail.size());
     }
 
-    void eventFromOlderServerFallsBackToActionName()
-    {
-        const AuditRow row{.events = {{.actor = u"user:1"_s,
-                                       .actorDisplay = u"ada@x.org"_s,
-                                       .action = u"request.approve"_s}}};
-        QCOMPARE(console::auditListRow(row).title.text, u"ada@x.org · Approve request"_s);
-        QCOMPARE(console::auditContent(row, {}, false, {}).title.text,
-                 u"ada@x.org · Approve request"_s);
-    }
-
     void invalidHighlightRangesAreIgnored()
     {
         const AuditRow row{.events = {{.text = u"Ada left."_s,

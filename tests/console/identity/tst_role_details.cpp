@@ -291,23 +291,6 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return list.filter().rowCount() == 2101; }));
     }
 
-    void roleMembersAreListedWithOlderServer()
-    {
-        test::ProxiedFixture fixture;
-        addLeads(fixture);
-        fixture.proxy.spoil("GET /api/v1/openapi.json",
-                            {.body = R"({"info":{"version":"0.5.0"}})"});
-        fixture.proxy.spoil(
-            "GET /api/v1/user-roles?role_id",
-            {.status = 400,
-             .body =
-                 R"({"error":"invalid_query","message":"Unknown.","errors":[{"pointer":"role_id","detail":"Unknown."}]})"});
-        fixture.signIn(u"admin"_s);
-        TablePage *page = openRow(fixture, u"roles"_s, u"leads"_s);
-        QTRY_VERIFY(sectionIn(page, u"holders"_s).contains(u"lea@example.org"));
-        QCOMPARE(sectionIn(page, u"holders"_s).count(u"@example.org"), 1);
-    }
-
     void failedLoadShowsErrorInsteadOfEmptyList()
     {
         test::ProxiedFixture fixture;

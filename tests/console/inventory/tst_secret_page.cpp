@@ -461,36 +461,6 @@ private Q_SLOTS:
             SB_TRY_CONTAINS(keysOn(shownPage(fixture)), u"DB_PASSWORD"_s);
         }
     }
-
-    void secretListAndSearchWorkWithOlderServer()
-    {
-        test::ProxiedFixture fixture;
-        shopIn(fixture);
-        fixture.proxy.spoil("GET /api/v1/openapi.json",
-                            {.body = R"({"info":{"version":"0.3.0"}})"});
-        fixture.proxy.spoil(
-            "GET /api/v1/secrets?search=shop&with_keys",
-            {.status = 400,
-             .body =
-                 R"({"error":"invalid_query","message":"No.","errors":[{"pointer":"with_keys","detail":"No."}]})"});
-        for (const char *call :
-             {"GET /api/v1/secrets/", "POST /api/v1/secrets/", "GET /api/v1/stores"})
-            fixture.proxy.spoil(
-                call, {.status = 404, .body = R"({"error":"not_found","message":"No."})"});
-        fixture.signIn(u"admin"_s);
-        auto *list = fixture.page<console::TablePage>(u"secrets"_s);
-        test::typeInto(list, u"quickFilter"_s, u"shop"_s);
-        QTRY_COMPARE(textsIn(list->panel(), u"ref"_s), QStringList{database});
-        SB_TRY_CONTAINS(keysOn(list), u"too old to support viewing a secret's keys and history"_s);
-        QVERIFY(test::offers(list, u"read"_s));
-        list->open(core::toText(QUuid::createUuid()) + u" mail/relay"_s);
-        press(list, u"searchSecret"_s);
-        QTRY_COMPARE(test::selectedRowIn(list), u"mail, relay"_s);
-        auto *stores = fixture.page<console::TablePage>(u"stores"_s);
-        QTRY_VERIFY(ConsoleFixture::child<console::Banner>(stores, u"tooOld"_s)
-                        ->text()
-                        .contains(u"too old to support listing stores"_s));
-    }
 };
 
 QTEST_MAIN(TestSecretPage)

@@ -142,7 +142,7 @@ private Q_SLOTS:
         QVERIFY(rulesFor(u"pia"_s)->findChild<QLabel *>(u"partial"_s)->isVisible());
     }
 
-    void rulesFromOlderServerAreDescribedWithoutCoverage()
+    void rulesAreDescribedIfCoverageIsUnavailable()
     {
         const QByteArray workflow =
             m_fixture->broker.value("SELECT id FROM workflow_definitions WHERE name = 'production'")

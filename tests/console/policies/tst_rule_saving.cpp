@@ -296,18 +296,6 @@ private Q_SLOTS:
         auto *page = crm.page<console::TablePage>(u"policies"_s);
         QTRY_VERIFY(test::selectedRowIn(page).contains(u"Folder shop/"_s));
     }
-
-    void savingPolicyWithWorkflowReportsServerTooOld()
-    {
-        RuledCrm crm;
-        crm.proxy.spoil("GET /api/v1/openapi.json", {.body = R"({"info":{"version":"0.5.0"}})"});
-        crm.proxy.spoil("POST /api/v1/apply",
-                        {.status = 404, .body = R"({"error":"not_found","message":"No."})"});
-        const auto form = crm.open(u"newPolicy"_s);
-        setFolder(form, u"shop/"_s);
-        clickOn(form, u"send"_s);
-        QTRY_VERIFY(form->problem().contains(u"too old to support saving multiple changes"_s));
-    }
 };
 
 QTEST_MAIN(TestRuleSaving)

@@ -469,43 +469,6 @@ private Q_SLOTS:
         QCOMPARE(console::remainingText(std::chrono::seconds(7 * 86'400 - 60)), u"7 days"_s);
     }
 
-    void rowsAndCommentsAreShownWithOlderServer()
-    {
-        test::ScriptedBroker broker;
-        const QByteArray path = "GET /api/v1/requests";
-        QByteArray request = test::requestOf(0, "pending");
-        request.insert(1, test::json("'location':{'provider_type':'file','effective_ref':'a'},'"
-                                     "target_keys':['K'],'may_decide':true,"
-                                     "'requester_name':'Bo','comment_count':1,"));
-        const QByteArray one = path + '/' + test::requestId(0);
-        broker.setResponse("GET /api/v1/events", {.status = 404});
-        broker.setResponse(path + '?', {.body = '[' + request + ']'});
-        const QByteArray tooNew = path + "?may_decide=true&with_reviews=true&with_summary=";
-        broker.setResponse(
-            tooNew, {.status = 400,
-                     .body = test::json("{'error':'invalid_query','message':'Unknown.','errors':["
-                                        "{'pointer':'with_summary','detail':'Unknown.'}]}")});
-        broker.setResponse(one, {.body = request});
-        broker.setResponse(
-            one + "/timeline",
-            {.body = test::json("[{'id':'" + test::requestId(1) +
-                                "','type':'request.comment','actor':'Al',"
-                                "'at':'2026-01-01T00:00:00Z','data':{'comment_id':'" +
-                                test::requestId(2) + "'}}]")});
-        broker.setResponse(one + "/comments", {.body = test::json("[{'id':'" + test::requestId(2) +
-                                                                  "','text':'Why?'}]")});
-        test::ScriptedConsole console(broker.server.url());
-        QVERIFY(ConsoleFixture::waitFor([&] { return console.app.session().isSignedIn(); }));
-        console.app.window().showPage(u"inbox"_s);
-        auto *inbox = qobject_cast<InboxPage *>(console.app.window().page(u"inbox"_s));
-        QVERIFY2(
-            comesToList(inbox, {u"Bo, change 1 key, a (Files)"_s}),
-            qPrintable(spokenRows(inbox).join(u'\n') + inbox->panel().filter().table().problem()));
-        QTRY_COMPARE(threadIn(inbox), u"Al commented|Why?"_s);
-        QCOMPARE(factIn(inbox, u"Request"_s), u"Change 1 key in a"_s);
-        QCOMPARE(broker.count(tooNew), 1);
-    }
-
     void formShowsWorkflowRequirements()
     {
         ConsoleFixture fixture;

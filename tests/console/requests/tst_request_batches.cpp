@@ -464,15 +464,11 @@ private Q_SLOTS:
         dialog = form();
         // The empty row that the draft has replaced is not deleted yet.
         dialog->findChildren<QLineEdit *>(u"value"_s).last()->setText(u"hidden"_s);
-        // As an old server responds.
-        fixture.proxy.spoil("GET /api/v1/openapi.json",
-                            {.body = R"({"info":{"version":"0.1.0"}})"});
         fixture.proxy.spoil("POST /api/v1/requests",
                             {.status = 400, .body = R"({"error":"invalid_field","message":"unknown",
-                              "errors":[{"pointer":"/not_before","detail":"is not known"}]})"});
+                              "errors":[{"pointer":"/not_before","detail":"is too late"}]})"});
         pressSend(dialog.get(), u"Request 2 &changes"_s);
-        QVERIFY(waitForLabel(dialog.get(), u"result-shop/b"_s,
-                             u"too old to support scheduled changes"_s));
+        QVERIFY(waitForLabel(dialog.get(), u"result-shop/b"_s, u"is too late"_s));
         const QJsonDocument first =
             QJsonDocument::fromJson(fixture.proxy.submissions().front().body);
         QCOMPARE(first[u"target_secret_ref"], u"shop/a"_s);

@@ -180,7 +180,7 @@ private Q_SLOTS:
         QTRY_VERIFY(test::factIn(page, u"About"_s).contains(u"First request in this project"_s));
     }
 
-    void rowFromOlderServerFallsBackToEnvironmentName()
+    void rowWithoutProjectShowsEnvironmentName()
     {
         RowTableModel<api::AccessRequest> model(requestColumns());
         model.setRows({{.effectiveRef = u"shop/prod/db"_s, .environment = u"prod"_s}});

@@ -188,34 +188,6 @@ private Q_SLOTS:
         QVERIFY(!window.findChild<console::TrustCertificateDialog *>());
     }
 
-    /// Version 0.5.0 ignores `Prefer: approvers`.
-    void approversAreLoadedFromExplainEndpointOnOlderServer()
-    {
-        const QByteArray one = lists + '/' + test::requestId(0);
-        QByteArray pending = test::requestOf(0, "pending");
-        pending.insert(1, test::json("'required_approvals':1,"));
-        ScriptedBroker broker;
-        broker.setResponse("GET /api/v1/events", {.status = 404});
-        broker.setResponse(lists, {.body = '[' + pending + ']'});
-        broker.setResponse(one, {.body = pending});
-        broker.setResponse(one + "/timeline", {.body = "[]"});
-        const QByteArray anyId = test::requestId(1);
-        broker.setResponse(
-            one + "/explain",
-            {.body = test::json(
-                 "{'location':{'provider_type':'file'},'workflow':{'id':'" + anyId +
-                 "','approver_role_name':'security'},'eligible_approvers':[{'user_id':'" + anyId +
-                 "','display_name':'sam'}]}")});
-        ScriptedConsole console(broker.server.url());
-        QVERIFY(isSignedIn(console));
-        console::InboxPage *inbox = inboxOf(console);
-        QTRY_COMPARE(test::approversIn(inbox), u"sam"_s);
-        QVERIFY(std::ranges::any_of(inbox->findChildren<console::TextBlock *>(),
-                                    [](const console::TextBlock *step) {
-                                        return step->text() == u"Needs 1 approval from security"_s;
-                                    }));
-    }
-
     void listsRefreshAfterTheNextLogin()
     {
         ScriptedBroker broker;

@@ -178,7 +178,7 @@ private Q_SLOTS:
         row("step of a rival", "job.claim", rival, "");
         row("rival", "request.submit", rival, "request list queue emergency");
         row("other secret", "request.submit", other, "list queue emergency");
-        row("older server", "request.approve", old, "request list queue");
+        row("no secret in the event", "request.approve", old, "request list queue");
         row("last value", "value.enter", other, "list queue emergency");
         row("rival executed", "request.transition", rival + executed, "request list queue");
         row("other executed", "request.transition", other + executed, "list");

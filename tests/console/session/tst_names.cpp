@@ -42,7 +42,7 @@ console::TextBlock *shownName(QWidget *page)
 /// Returns an image of the first cell in a table that contains only this secret.
 QImage pictureInTable(const QString &name)
 {
-    console::RowTableModel<api::DiscoveredSecret> model(console::secretColumns({}));
+    console::RowTableModel<api::DiscoveredSecret> model(console::secretColumns());
     model.setRows({{.id = QUuid::createUuidV5(QUuid(), name), .secretRef = name}});
     console::TableFilterModel filter(model);
     console::TableView view;

@@ -184,9 +184,8 @@ void liveOfAdministrators()
                        {{.id = one, .name = u"shop"_s, .status = api::ProjectStatus::Active},
                         {.id = two, .name = u"old"_s, .status = api::ProjectStatus::Archived}});
     live<api::DiscoveredSecret>(
-        secretColumns(nameOf),
-        {{.id = one, .secretRef = u"a/b"_s, .status = api::SecretStatus::Present},
-         {.id = two, .secretRef = u"c"_s, .status = api::SecretStatus::Missing}});
+        secretColumns(), {{.id = one, .secretRef = u"a/b"_s, .status = api::SecretStatus::Present},
+                          {.id = two, .secretRef = u"c"_s, .status = api::SecretStatus::Missing}});
     live<api::Job>(jobColumns(nameOf),
                    {{.id = one, .type = api::JobType::Read, .status = api::JobStatus::Queued},
                     {.id = two, .type = api::JobType::Discover, .status = api::JobStatus::Failed}});

@@ -40,7 +40,7 @@ private Q_SLOTS:
         QCOMPARE(outcomeText(request), u"Expired.\nLook at the secret."_s);
     }
 
-    void fallbackTextsAreUsedWithOlderServer()
+    void fallbackTextsAreUsedIfResponseHasNone()
     {
         api::AccessRequest request{.requiredApprovals = 2, .warnings = {u"no_live_agent"_s}};
         QCOMPARE(submissionNotice(request), u"Request created. Status: pending."_s);

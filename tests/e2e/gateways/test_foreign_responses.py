@@ -19,7 +19,7 @@ class ForeignResponses(GatewayTest):
                 with self.subTest(status=fault.status, line=line):
                     run = self.attempt(line, "a password")
                     self.check(run, 1 if fault.status == 413 else 7, FOREIGN, str(fault.status))
-                    self.assertNotRegex(run.stdout + run.stderr, "[Ll]og in again|too old|canary|html")
+                    self.assertNotRegex(run.stdout + run.stderr, "[Ll]og in again|canary|html")
                     self.assertEqual("https://login.example.org/start" in run.stderr, fault == moved)
         with self.subTest("JSON is neither an export nor a sign of health"):
             self.gateway.spoil(lambda _: NOTICE)
@@ -69,7 +69,7 @@ class ForeignResponses(GatewayTest):
         self.gateway.spoil()
         self.check(self.attempt(lines[1]), 0)
         self.gateway.spoil(lambda _: Fault(200, headers={"Content-Type": "application/x-ndjson"}, body=b"{}\n"))
-        self.assertEqual(self.sbctl("admin", "audit", "export"), "{}\n", "an older server sends no end line")
+        self.assertEqual(self.sbctl("admin", "audit", "export"), "{}\n", "without Preference-Applied, no end line is expected")
 
     def change_other(self):
         self.check(self.attempt("request patch file other --generate A --reason test"), 0)

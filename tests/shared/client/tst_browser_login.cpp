@@ -25,7 +25,6 @@ private Q_SLOTS:
         };
         QCOMPARE(serverFor(u"https://broker.example/base"_s),
                  QUrl(u"https://broker.example/base"_s));
-        // Older servers don't send it.
         QCOMPARE(browserServer(QJsonObject(), server), server);
         // The system opens the address, so it must not name a program or a file.
         for (const QString &other : {u"file:///etc/passwd"_s, u"mailto:a@b.cd"_s, u"https:///x"_s,

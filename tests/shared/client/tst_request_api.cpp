@@ -85,8 +85,7 @@ private Q_SLOTS:
     void listFailsIfRestOfShortenedPageCannotBeFetched();
     void readsAllTimelinePages();
     void timelineFailsIfLaterPageFails();
-    void voteIsResentWithoutNewFieldForOlderServer();
-    void seenWarningsAreDroppedOnlyForOlderServers();
+    void refusedVoteIsNotResent();
     void revealIsRetriedWithSameIdempotencyKeyIfResponseIsLost();
     void revealIsNotRetriedIfServerRejectsIt();
 };
@@ -192,64 +191,20 @@ void TestRequestApi::timelineFailsIfLaterPageFails()
     QCOMPARE(events.error().status, 503);
 }
 
-/// A server of version 0.1.0 rejects members that it does not know.
-void TestRequestApi::voteIsResentWithoutNewFieldForOlderServer()
+void TestRequestApi::refusedVoteIsNotResent()
 {
-    Fixture fixture([](const ScriptedRequest &request) {
-        if (request.body.contains("approve_count"))
-            return ScriptedResponse{
-                .status = 400,
-                .body = R"({"error":"invalid_field","message":"unknown member",)"
-                        R"("errors":[{"pointer":"/approve_count","detail":"is not known"}]})"};
-        return ScriptedResponse{.body = textOf({aRequest(1)}).mid(1).chopped(1)};
+    Fixture fixture([](const ScriptedRequest &) {
+        return ScriptedResponse{.status = 400,
+                                .body =
+                                    R"({"error":"invalid_field","message":"no",)"
+                                    R"("errors":[{"pointer":"/seen_warnings","detail":"no"}]})"};
     });
-    const auto approved = client::await<api::AccessRequest>([&](QObject *context, auto callback) {
-        fixture.requests.approve(QUuid::createUuid(), {.comment = u"ok"_s, .seenApprovals = 1},
-                                 u"key"_s, context, callback);
+    const auto vote = client::await<api::AccessRequest>([&](QObject *context, auto callback) {
+        fixture.requests.approve(QUuid::createUuid(), {.seenWarnings = QStringList()}, u"key"_s,
+                                 context, callback);
     });
-    QVERIFY2(approved, qPrintable(approved ? QString() : approved.error().toText()));
-    const auto sent = fixture.server.requests();
-    QCOMPARE(sent.size(), std::size_t(2));
-    QCOMPARE(sent.at(1).body, R"({"comment":"ok"})"_ba);
-    QCOMPARE(sent.at(0).header("idempotency-key"), sent.at(1).header("idempotency-key"));
-}
-
-void TestRequestApi::seenWarningsAreDroppedOnlyForOlderServers()
-{
-    for (const bool isOlder : {true, false}) {
-        Fixture fixture([isOlder](const ScriptedRequest &request) {
-            if (!request.body.contains("seen_warnings"))
-                return ScriptedResponse{.body = textOf({aRequest(1)}).mid(1).chopped(1)};
-            const QByteArray code = isOlder ? "invalid_field" : "precondition_failed";
-            return ScriptedResponse{
-                .status = isOlder ? 400 : 412,
-                .body =
-                    R"({"error":")" + code +
-                    R"(","message":"no","errors":[{"pointer":"/seen_warnings","detail":"no"}]})"};
-        });
-        const QUuid id = QUuid::createUuid();
-        const auto vote = client::await<api::AccessRequest>([&](QObject *context, auto callback) {
-            fixture.requests.approve(
-                id, {.seenApprovals = 1, .deletesSecret = true, .seenWarnings = QStringList()},
-                u"key"_s, context, callback);
-        });
-        const auto emergency =
-            client::await<api::AccessRequest>([&](QObject *context, auto callback) {
-                fixture.requests.approveInEmergency(
-                    id, {.reason = u"r"_s, .signature = u"s"_s, .seenWarnings = QStringList()},
-                    u"key"_s, context, callback);
-            });
-        const auto sent = fixture.server.requests();
-        QCOMPARE(sent.size(), std::size_t(isOlder ? 4 : 2));
-        if (isOlder) {
-            QVERIFY(vote && emergency);
-            QCOMPARE(sent.at(1).body, R"({"approve_count":1,"deletes_secret":true})"_ba);
-            QCOMPARE(sent.at(3).body, R"({"reason":"r","signature":"s"})"_ba);
-        } else {
-            QVERIFY(!vote && client::isUnseenWarning(vote.error()));
-            QVERIFY(!emergency && client::isUnseenWarning(emergency.error()));
-        }
-    }
+    QVERIFY(!vote);
+    QCOMPARE(fixture.server.requests().size(), std::size_t(1));
 }
 
 void TestRequestApi::revealIsRetriedWithSameIdempotencyKeyIfResponseIsLost()

@@ -1,4 +1,4 @@
-// Typed API of workflows and policies, with servers of other versions.
+// Typed API of workflows and policies.
 #include "shared/client/await.h"
 #include "shared/client/rule_api.h"
 #include "tests/support/fakes/scripted_http_server.h"
@@ -17,22 +17,10 @@ class TestRuleApi : public QObject
 
 private Q_SLOTS:
 
-    /// A server of version 0.1.0 rejects members that it does not know.
-    void updateOmitsFieldsUnknownToOlderServer_data()
+    void updateSendsClearedSettings()
     {
-        QTest::addColumn<QByteArray>("sent");
-        QTest::addColumn<bool>("sendsNewMembers");
-        QTest::newRow("older server")
-            << R"({"id":"7d444840-9dc0-11d1-b245-5ffdce74fad2"})"_ba << false;
-        QTest::newRow("newer server") << R"({"id":"7d444840-9dc0-11d1-b245-5ffdce74fad2",)"
-                                         R"("fresh_login_seconds":900,"reveal_ttl_seconds":60})"_ba
-                                      << true;
-    }
-
-    void updateOmitsFieldsUnknownToOlderServer()
-    {
-        QFETCH(const QByteArray, sent);
-        QFETCH(const bool, sendsNewMembers);
+        const QByteArray sent = R"({"id":"7d444840-9dc0-11d1-b245-5ffdce74fad2",)"
+                                R"("fresh_login_seconds":900,"reveal_ttl_seconds":60})"_ba;
         ScriptedHttpServer server([&sent](const ScriptedRequest &request) {
             return request.method == "GET" ? ScriptedResponse{.body = sent}
                                            : ScriptedResponse{.status = 204};
@@ -54,9 +42,9 @@ private Q_SLOTS:
         QVERIFY2(changed, qPrintable(changed ? QString() : changed.error().toText()));
         const QByteArray body = server.requests().at(1).body;
         QVERIFY2(body.contains(R"("min_approvers":1)"), body.constData());
-        // Without the member, a newer server would keep the old time.
-        QCOMPARE(body.contains(R"("fresh_login_seconds":0)"), sendsNewMembers);
-        QCOMPARE(body.contains(R"("reveal_ttl_seconds":7200)"), sendsNewMembers);
+        // Without the member, the server would keep the old time.
+        QVERIFY(body.contains(R"("fresh_login_seconds":0)"));
+        QVERIFY(body.contains(R"("reveal_ttl_seconds":7200)"));
     }
 };
 

@@ -193,10 +193,10 @@ void ScriptedControlPlane::setLease(std::chrono::milliseconds lease)
     m_lease = lease;
 }
 
-void ScriptedControlPlane::beOld()
+void ScriptedControlPlane::ignoreClaimFilters()
 {
     const std::scoped_lock lock(m_mutex);
-    m_isOld = true;
+    m_ignoresClaimFilters = true;
 }
 
 QStringList ScriptedControlPlane::storeTroubles() const
@@ -249,12 +249,12 @@ ScriptedResponse ScriptedControlPlane::respond(const ScriptedRequest &request)
 ScriptedResponse ScriptedControlPlane::claim(const QJsonObject &filter)
 {
     const auto isLeftOut = [&](const Job &job, const QString &member) {
-        return !m_isOld && filter.value(member).toArray().contains(
-                               job.payload.value(u"target_provider_type"_s));
+        return !m_ignoresClaimFilters && filter.value(member).toArray().contains(
+                                             job.payload.value(u"target_provider_type"_s));
     };
     const auto next = std::find_if(m_queue.begin(), m_queue.end(), [&](const QUuid &id) {
         const Job &job = m_jobs.at(id);
-        return (m_isOld || hasStoreFor(filter, job.type, job.payload)) &&
+        return (m_ignoresClaimFilters || hasStoreFor(filter, job.type, job.payload)) &&
                !isLeftOut(job, u"except_providers"_s) &&
                !(job.type == "patch"_L1 && isLeftOut(job, u"except_patches_of"_s));
     });
@@ -282,8 +282,6 @@ ScriptedResponse ScriptedControlPlane::ofJob(const ScriptedRequest &request, Job
         return refusal(409, u"claim_lost"_s);
     const QJsonObject body = QJsonDocument::fromJson(request.body).object();
     if (verb == "write") {
-        if (m_isOld)
-            return refusal(404, u"not_found"_s);
         job.write = body;
         return {.status = 204};
     }

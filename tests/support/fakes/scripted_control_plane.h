@@ -81,8 +81,8 @@ public:
     /// Sets what an earlier claim has recorded for the job.
     void setRecord(const QUuid &job, const QJsonObject &write);
     void setLease(std::chrono::milliseconds lease);
-    /// Behaves like an older server, which ignores lists of unavailable stores.
-    void beOld();
+    /// Hands out every job, even for a store that the agent lacks or has paused.
+    void ignoreClaimFilters();
     /// Returns the store error of each released job.
     [[nodiscard]] QStringList storeTroubles() const;
     /// Runs before everything else. Its answer, if any, is sent instead of the normal one.
@@ -118,7 +118,7 @@ private:
     std::chrono::milliseconds m_lease = std::chrono::minutes(2);
     std::map<QUuid, Job> m_jobs;
     std::vector<QUuid> m_queue;
-    bool m_isOld = false;
+    bool m_ignoresClaimFilters = false;
     QStringList m_storeTroubles;
     std::vector<QJsonObject> m_reports;
     std::map<QUuid, ScriptedWrap> m_wraps;

@@ -101,7 +101,6 @@ private Q_SLOTS:
         const auto codes = [](int count) {
             return QJsonArray::fromStringList(QStringList(count, u"a"_s));
         };
-        // After `invalid_field`, a client would assume an older server and retry without the list.
         QCOMPARE(approve(id, codes(101)).error(), u"invalid_value"_s);
         QCOMPARE(approve(id, QJsonArray{1}).status, 400);
         QCOMPARE(approve(id, codes(100)).status, 200);

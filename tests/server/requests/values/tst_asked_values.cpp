@@ -166,11 +166,8 @@ private Q_SLOTS:
     {
         QCOMPARE(submit(R"("K":)" + of("carla"), R"(,"cluster_name":"sandbox")").status, 201);
         QCOMPARE(wantedOf(u"carla"_s).at(0)[u"cluster_name"], u"sandbox"_s);
-        QCOMPARE(api::destinationOf({.providerType = u"vault"_s,
-                                     .kvMount = u"kv"_s,
-                                     .effectiveRef = u"pay"_s,
-                                     .projectName = u"toys"_s}),
-                 u"vault pay, KV mount “kv”, project “toys”"_s);
+        QCOMPARE(api::destinationOf({.secretName = u"eu:kv//pay"_s, .projectName = u"toys"_s}),
+                 u"eu:kv//pay, project “toys”"_s);
     }
 
     void approvalStartsOnlyAfterLastValueIsEntered()
