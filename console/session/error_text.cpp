@@ -2,7 +2,10 @@
 
 #include "console/style/tr.h"
 #include "shared/api/provider_types.h"
+#include "shared/contract/routes.h"
 #include "shared/model/permission.h"
+
+#include <algorithm>
 
 #include <QRegularExpression>
 
@@ -130,7 +133,11 @@ QString noResponseText(const ApiError &error)
 QString refusalText(const ApiError &error)
 {
     QString text = meaningOf(error.error.code);
-    if (error.error.code == ErrorCode::NotFound)
+    const bool hasUpgradeAdvice =
+        std::ranges::any_of(error.error.details, [](const core::ErrorDetail &detail) {
+            return detail.pointer == contract::upgradeAdvicePointer;
+        });
+    if (error.error.code == ErrorCode::NotFound && !hasUpgradeAdvice)
         text = tr("Not found. Either it does not exist, or you do not have permission to view it.");
     else if (error.error.code == ErrorCode::MissingPermission)
         text = missingPermissionText(error);

@@ -266,6 +266,9 @@ inline const QString withoutJobSteps = QStringLiteral("without_job_steps");
 
 } // namespace query_names
 
+/// The pointer of the error detail that says whether to upgrade the server or the calling program.
+inline constexpr QLatin1StringView upgradeAdvicePointer{"User-Agent"};
+
 /// Fills the braces of the template in order. Every argument is percent-encoded. The number of
 /// arguments must match the number of braces.
 QString pathOf(const char *pathTemplate, std::initializer_list<QString> arguments);

@@ -2,6 +2,7 @@
 
 #include "server/platform/http/bearer_token.h"
 #include "server/platform/http/route.h"
+#include "server/platform/http/upgrade_advice.h"
 #include "shared/codec/json_writer.h"
 #include "shared/core/wording.h"
 
@@ -211,7 +212,8 @@ Response problem(const core::Error &error, const Request &request)
         if (auto refusal = refusalOfFormat(request))
             return std::move(*refusal);
     }
-    Response response = written(error, statusOf(error.code), request.call.requestId, request.route);
+    Response response = written(withUpgradeAdvice(error, request), statusOf(error.code),
+                                request.call.requestId, request.route);
     if (showsRefusedToken(error, request)) {
         for (auto &[name, value] : response.headers) {
             // Signal to the client that it needs a different token (RFC 6750, section 3.1).
