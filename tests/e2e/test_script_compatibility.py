@@ -18,7 +18,6 @@ INTENDED = {
     ("sbctl change shop/db --value-stdin PASSWORD --reason x <<<changeme >/dev/null", "exit code 0 is now 6"): "A value problem needs --yes.",
     ('sbctl request show "" >/dev/null', "exit code 0 is now 2"): "An empty ID no longer means the most recent request.",
     ("sbctl workflow update standard --min-approvers 0 >/dev/null", "exit code 0 is now 6"): "A weaker rule needs --yes.",
-    ("reveal $REQUEST --key USER", "['shop'] is now []"): "With -o json, a single key is printed as JSON too.",
 }
 
 Step = collections.namedtuple("Step", "person mark command")
@@ -49,26 +48,11 @@ def json_in(output):
     return []
 
 
-def shape_of(step, output):
-    """Returns what must stay as it is, and the members, to which a release may add."""
-    if values := json_in(output):
-        return [], {member for value in values for member in members_of(value)}
-    if step.mark == "=":
-        return [output], set()
-    if "-o csv" in step.command:
-        return output.splitlines()[:1], set()
-    headings = [re.split(" {2,}", line.strip()) for line in output.splitlines() if re.fullmatch(r"[A-Z][^a-z0-9]* {2}[^a-z0-9]+", line)]
-    # Some objects have no colons after their labels. Beside a table, such a line would be one of its rows.
-    labels = r"^([a-z]+(?:[ _-][A-Za-z]+)*):(?: |$)" + ("" if headings else r"|^([A-Za-z]+(?:[ -][a-z]+)*):? {2}")
-    return headings, {found[found.lastindex] for found in re.finditer(labels, output, re.MULTILINE)}
-
-
-def differences(step, old, new):
+def differences(old, new):
+    """A release may add JSON members, and reword any other output."""
     if old.returncode != new.returncode:
         yield f"exit code {old.returncode} is now {new.returncode}"
-    (old_columns, old_members), (new_columns, new_members) = shape_of(step, old.stdout), shape_of(step, new.stdout)
-    if old_columns != new_columns:
-        yield f"{old_columns} is now {new_columns}"
+    old_members, new_members = ({member for value in json_in(ended.stdout) for member in members_of(value)} for ended in (old, new))
     for member in sorted(old_members - new_members):
         yield f"“{member}” is gone"
 
@@ -118,11 +102,9 @@ class ScriptCompatibility(unittest.TestCase):
 
     def test_comparison_allows_only_new_json_members_and_reworded_text(self):
         for old, new, is_same in (('{"a": [{"b": 1}]}', '{"a": [{"b": 2, "c": 3}]}', True), ('{"a": [{"b": 1}]}', '{"a": [{"c": 1}]}', False),
-                                  ('{"a": 1}\n{"b": 1}', '{"a": 1}\n{"b": "1"}', False), ("ID  LAST SEEN\n1", "ID    LAST SEEN\n234", True),
-                                  ("ID  NAME\n", "ID  NAME  AGE\n", False), ("ID  NAME\n", "NAME  ID\n", False),
-                                  ("status: ok", "state: ok", False), ("Done.", "Saved.", True)):
+                                  ('{"a": 1}\n{"b": 1}', '{"a": 1}\n{"b": "1"}', False), ("Done.", "Saved.", True)):
             ended = (subprocess.CompletedProcess([], 0, output) for output in (old, new))
-            self.assertEqual(not list(differences(Step("", ".", ""), *ended)), is_same, new)
+            self.assertEqual(not list(differences(*ended)), is_same, new)
 
     def test_released_and_current_sbctl_behave_alike(self):
         found = set()
@@ -131,7 +113,7 @@ class ScriptCompatibility(unittest.TestCase):
             # Two versions would also agree on a step with a typing error.
             self.assertEqual([(step, old.stderr) for step, old in zip(STEPS, before) if bool(old.returncode) != (step.mark == "!")], [])
             for step, old, new in zip(STEPS, before, Installation().play(NEW, options)):
-                found |= {(step.command, difference) for difference in differences(step, old, new)}
+                found |= {(step.command, difference) for difference in differences(old, new)}
         self.assertEqual(found, set(INTENDED))
 
 

@@ -1,4 +1,4 @@
-"""The packages and programs of earlier releases. The console is built apart, because few tests need it.
+"""The packages and programs of earlier releases.
 
 Each release is built from its commit once, and kept in build/released-packages. The releases only build with Debian's own compilers, so
 this happens in a clean tree. It needs root and the history of the repository.
@@ -101,12 +101,6 @@ def packages_of(version):
         build package_files
         cpack --config out/CPackConfig.cmake -G DEB {shlex.join(COMPONENTS)}"""
     return glob.glob(built_once(f"{CACHE}/{RELEASES[version].commit}", partial(build, version, commands, "*.deb")) + "/*.deb")
-
-
-def console_of(version):
-    """Returns the path of the release's sb-console."""
-    create = partial(build, version, "build sb-console", "out/bin/sb-console")
-    return built_once(f"{CACHE}/{RELEASES[version].commit}-console", create) + "/sb-console"
 
 
 def programs_of(version):
