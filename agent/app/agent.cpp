@@ -315,7 +315,7 @@ void Agent::claim()
     m_isClaiming = true;
     QElapsedTimer since;
     since.start();
-    m_api.claim(m_watch.isAnyFaulty() ? shortClaimWait : claimWait, m_watch.leftOut(),
+    m_api.claim(m_watch.isAnyFaulty() ? shortClaimWait : claimWait, m_watch.servedInClaim(),
                 m_callContext.get(),
                 [this, since](const ApiResult<std::optional<ClaimedJob>> &response) {
                     m_isClaiming = false;

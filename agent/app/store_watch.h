@@ -46,8 +46,8 @@ public:
     /// their jobs wait for them. No fault is reported until a store's first probe ends, because a
     /// slow login is no cause for alarm.
     [[nodiscard]] std::vector<client::ServedStore> served() const;
-    /// Returns the jobs that a claim must exclude.
-    [[nodiscard]] client::LeftOut leftOut() const;
+    /// Returns the stores for a claim, each with the jobs that it has paused.
+    [[nodiscard]] std::vector<client::ServedStore> servedInClaim() const;
     /// True if the store gets no jobs at all.
     [[nodiscard]] bool isPaused(const QString &name) const;
     /// True if any store has a fault.

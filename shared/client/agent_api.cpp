@@ -333,17 +333,14 @@ void AgentApi::heartbeat(const QString &version, const std::vector<ServedStore> 
         context, std::move(callback), nextBeat);
 }
 
-void AgentApi::claim(std::chrono::seconds wait, const std::optional<LeftOut> &leftOut,
-                     QObject *context, ApiCallback<std::optional<ClaimedJob>> callback) const
+void AgentApi::claim(std::chrono::seconds wait,
+                     const std::optional<std::vector<ServedStore>> &stores, QObject *context,
+                     ApiCallback<std::optional<ClaimedJob>> callback) const
 {
     JsonWriter json;
-    if (leftOut) {
+    if (stores) {
         json.beginObject();
-        if (!leftOut->providers.isEmpty())
-            json.field(u"except_providers", leftOut->providers);
-        if (!leftOut->patchesOf.isEmpty())
-            json.field(u"except_patches_of", leftOut->patchesOf);
-        writeStores(json, leftOut->stores);
+        writeStores(json, *stores);
         json.field(u"abilities", m_abilities).endObject();
     }
     send<std::optional<ClaimedJob>>(

@@ -82,18 +82,6 @@ struct ServedStore
     QString defaultMount = {};
 };
 
-/// The jobs that the agent wants to exclude when it claims one.
-struct LeftOut
-{
-    /// Provider types that are excluded.
-    QStringList providers = {};
-    /// Provider types for which only patch jobs are excluded.
-    QStringList patchesOf = {};
-    /// All of the agent's stores. Older servers don't support this, and use only the two lists
-    /// above.
-    std::vector<ServedStore> stores = {};
-};
-
 /// What an agent reports about one secret. It never includes a value, or a value's length or
 /// digest.
 struct SecretState
@@ -218,10 +206,10 @@ public:
     /// Sends a heartbeat. Returns the interval until the next one, if the server specifies it.
     void heartbeat(const QString &version, const std::vector<ServedStore> &stores, QObject *context,
                    ApiCallback<std::optional<std::chrono::seconds>> callback) const;
-    /// Waits up to `wait` for a job that `leftOut` does not exclude. Returns nullopt if there is
-    /// none. Without `leftOut`, the call has no body.
-    void claim(std::chrono::seconds wait, const std::optional<LeftOut> &leftOut, QObject *context,
-               ApiCallback<std::optional<ClaimedJob>> callback) const;
+    /// Waits up to `wait` for a job that one of `stores` accepts. Returns nullopt if there is
+    /// none. Without `stores`, the call has no body.
+    void claim(std::chrono::seconds wait, const std::optional<std::vector<ServedStore>> &stores,
+               QObject *context, ApiCallback<std::optional<ClaimedJob>> callback) const;
     /// Returns the time left on the renewed lease.
     void renew(const JobClaim &claim, QObject *context,
                ApiCallback<std::chrono::milliseconds> callback) const;

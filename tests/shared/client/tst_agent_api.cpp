@@ -105,20 +105,18 @@ private Q_SLOTS:
         Fixture fixture({.status = 204});
         const auto job =
             client::await<std::optional<client::ClaimedJob>>([&](QObject *context, auto callback) {
-                const client::LeftOut leftOut{
-                    .providers = {u"file"_s},
-                    .patchesOf = {u"k8s"_s},
-                    .stores = {{.type = u"file"_s, .paused = client::Paused::All},
-                               {.type = u"k8s"_s,
-                                .cluster = u"eu"_s,
-                                .servesScope = true,
-                                .paused = client::Paused::Patches}}};
-                fixture.api.claim(3s, leftOut, context, callback);
+                const std::vector<client::ServedStore> stores{
+                    {.type = u"file"_s, .paused = client::Paused::All},
+                    {.type = u"k8s"_s,
+                     .cluster = u"eu"_s,
+                     .servesScope = true,
+                     .paused = client::Paused::Patches}};
+                fixture.api.claim(3s, stores, context, callback);
             });
         QVERIFY(job.has_value());
         QCOMPARE(
             fixture.server.requests().at(0).body,
-            R"({"except_providers":["file"],"except_patches_of":["k8s"],"stores":[)"
+            R"({"stores":[)"
             R"({"provider_type":"file","paused":"all"},{"provider_type":"k8s",)"
             R"("cluster_name":"eu","serves_scope":true,"paused":"patches"}],)"
             R"("abilities":["versions","generate","remove","undo","discover_unnamed","any_names","bases"]})"_ba);

@@ -248,15 +248,9 @@ ScriptedResponse ScriptedControlPlane::respond(const ScriptedRequest &request)
 
 ScriptedResponse ScriptedControlPlane::claim(const QJsonObject &filter)
 {
-    const auto isLeftOut = [&](const Job &job, const QString &member) {
-        return !m_ignoresClaimFilters && filter.value(member).toArray().contains(
-                                             job.payload.value(u"target_provider_type"_s));
-    };
     const auto next = std::find_if(m_queue.begin(), m_queue.end(), [&](const QUuid &id) {
         const Job &job = m_jobs.at(id);
-        return (m_ignoresClaimFilters || hasStoreFor(filter, job.type, job.payload)) &&
-               !isLeftOut(job, u"except_providers"_s) &&
-               !(job.type == "patch"_L1 && isLeftOut(job, u"except_patches_of"_s));
+        return m_ignoresClaimFilters || hasStoreFor(filter, job.type, job.payload);
     });
     if (next == m_queue.end())
         return {.status = 204};
