@@ -97,33 +97,6 @@ void printLintNote(const QString &text)
     printNote(terminalWidth() ? u"Note: "_s + text : text);
 }
 
-/// Prints a note for each policy that has only one possible approver, unless it already has a
-/// finding. This isn't a mistake, so it doesn't affect the exit code.
-void noteSingleApprovers(Session &session, const QJsonArray &findings)
-{
-    QSet<QString> needApproval;
-    for (const QJsonValue &workflow : fetchAll(session, contract::pathOf(routes::workflows))) {
-        if (workflow[u"min_approvers"].toInt() > 0)
-            needApproval.insert(workflow[u"id"].toString());
-    }
-    QSet<QString> found;
-    for (const QJsonValue &finding : findings)
-        found.insert(finding[u"policy_id"].toString());
-    for (const QJsonValue &policy : fetchAll(session, contract::pathOf(routes::policies))) {
-        const QString id = policy[u"id"].toString();
-        if (!policy[u"enabled"].toBool() || found.contains(id) ||
-            !needApproval.contains(policy[u"workflow_id"].toString()))
-            continue;
-        const QJsonArray people =
-            session.get(contract::pathOf(routes::policyApprovers, {id})).value.toArray();
-        if (people.size() == 1)
-            printLintNote(terminalSafe(
-                u"Only %1 can approve requests under the rule “%2”, so requests will be delayed "
-                u"whenever that person is away. Add a second approver."_s.arg(
-                    people[0][u"display_name"].toString(), policy[u"name"].toString())));
-    }
-}
-
 /// Prints notes about rules that cover more secrets than before or none at all, and about workflows
 /// that notify nobody. These aren't necessarily mistakes, so they don't affect the exit code.
 void printLintNotes(Session &session)
@@ -145,11 +118,6 @@ int lint(Session &session, const Invocation &)
         (void)session.showList(
             findings.value,
             {{u"POLICY"_s, u"policy_name"_s}, {u"WHAT"_s, u"code"_s}, {u"WHY"_s, u"detail"_s}});
-    try {
-        noteSingleApprovers(session, findings.value.toArray());
-    } catch (const Stop &) {
-        printNote(u"Could not check for rules with only one approver."_s);
-    }
     try {
         printLintNotes(session);
     } catch (const Stop &) {

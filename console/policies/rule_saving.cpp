@@ -18,6 +18,12 @@ using Kind = NameDirectory::Kind;
 
 namespace {
 
+bool isUnusable(const api::LintFinding &finding)
+{
+    return finding.code == api::LintCode::NeverMatches ||
+           finding.code == api::LintCode::NoTimedAccess;
+}
+
 client::ApiResult<api::WrittenPolicy> writtenPolicyIn(const api::DryRunResponse &response)
 {
     const QByteArray body = QJsonDocument(response.body).toJson();
@@ -38,7 +44,7 @@ std::optional<api::LintFinding> findingAbout(const api::WrittenPolicy &policy)
     for (const api::LintFinding &finding : policy.warnings) {
         const bool isOwn = finding.policyId == id;
         if ((finding.code == api::LintCode::Shadowed && (isOwn || finding.otherPolicyId == id)) ||
-            (finding.code == api::LintCode::NeverMatches && isOwn))
+            (isUnusable(finding) && isOwn))
             return finding;
     }
     return std::nullopt;
@@ -240,7 +246,7 @@ void RuleDialog::warnIfNeverMatches(QObject *context,
         if (!findings)
             return done(client::apiFailure(findings));
         for (const api::LintFinding &finding : findings->items) {
-            if (finding.policyId == m_policy.id && finding.code == api::LintCode::NeverMatches)
+            if (finding.policyId == m_policy.id && isUnusable(finding))
                 return done(Doubt<std::any>{.text = finding.detail});
         }
         done(Doubt<std::any>());

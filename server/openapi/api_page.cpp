@@ -51,9 +51,10 @@ QString kindOf(const QJsonObject &schema)
 {
     if (schema.contains("$ref"_L1))
         return linkTo(nameOfRef(schema));
-    if (schema.contains("enum"_L1)) {
+    const QLatin1StringView key = schema.contains("enum"_L1) ? "enum"_L1 : "x-extensible-enum"_L1;
+    if (schema.contains(key)) {
         QStringList words;
-        for (const QJsonValue word : schema.value("enum"_L1).toArray())
+        for (const QJsonValue word : schema.value(key).toArray())
             words.append(u'`' + word.toString() + u'`');
         return words.join(u", "_s);
     }

@@ -14,6 +14,13 @@ QJsonObject ignoredMember()
     return {{u"description"_s, u"Ignored."_s}};
 }
 
+QJsonObject withOpenEnum(QJsonObject schema)
+{
+    if (schema.contains("enum"_L1))
+        schema.insert(u"x-extensible-enum"_s, schema.take("enum"_L1));
+    return schema;
+}
+
 QJsonObject typeSchema(const QString &type)
 {
     return {{u"type"_s, type}};

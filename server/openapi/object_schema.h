@@ -21,6 +21,9 @@ namespace sb::openapi {
 [[nodiscard]] QJsonObject timeSchema();
 /// Bytes are base64.
 [[nodiscard]] QJsonObject bytesSchema();
+/// Lists the values of an enum under `x-extensible-enum` instead of `enum`, so that generated
+/// clients accept the values that later versions add to a response.
+[[nodiscard]] QJsonObject withOpenEnum(QJsonObject schema);
 
 template <api::HasFields Object> [[nodiscard]] QJsonObject responseSchema();
 
@@ -75,7 +78,7 @@ template <typename... Parts> QJsonObject schemaOfParts(const api::FieldList<Part
             properties.insert(name, schemaOfParts(part.fields));
             required.append(name);
         } else if (part.reading != api::Reading::Never) {
-            properties.insert(name, schemaOf<typename Part::Type>());
+            properties.insert(name, withOpenEnum(schemaOf<typename Part::Type>()));
             if (part.reading == api::Reading::Always)
                 required.append(name);
         }

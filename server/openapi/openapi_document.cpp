@@ -254,6 +254,7 @@ QJsonObject infoObject()
             {u"description"_s, uR"(- **Format:** request and response bodies are UTF-8 encoded JSON.
 - **Additional fields:** responses can include fields that aren't in their schema, and later versions will add more.
   A request body can include additional fields only if its schema allows them.
+- **Enums** in responses list their values in `x-extensible-enum`, because later versions can add more.
 - **Request bodies:** `null` is the same as omitting the field. You can send back an object that GET returned, because
   read-only fields are ignored.
 - **Names** are stored as sent. Two names are considered equal if they differ only in invisible characters or in the

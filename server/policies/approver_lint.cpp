@@ -20,25 +20,6 @@ QString quorumText(int wanted, int possible)
     return u"This rule needs %1, but %2."_s.arg(needed, voters);
 }
 
-/// Returns a warning for each group in which only one person can approve.
-QStringList singleApproverWarnings(const api::ApproverGroups &groups,
-                                   const std::vector<GroupMember> &people)
-{
-    QStringList texts;
-    for (std::size_t at = 0; at < groups.size(); ++at) {
-        const auto isIn = [at](const GroupMember &one) { return (one.groups & (1U << at)) != 0; };
-        if (groups[at].minApprovers == 0 || std::ranges::count_if(people, isIn) != 1)
-            continue;
-        const QString role = groups[at].roleId.isNull()
-                                 ? QString()
-                                 : u" for the role "_s + core::quoted(groups[at].roleName);
-        texts.append(
-            u"Only %1 can approve%2, so requests will be delayed when that person is away. Add a "
-            u"second approver."_s.arg(std::ranges::find_if(people, isIn)->name, role));
-    }
-    return texts;
-}
-
 /// If no area has enough approvers, returns the approvers of the area that has the most. Otherwise
 /// returns nullopt.
 std::optional<std::vector<GroupMember>> tooFewEverywhere(const PolicyVoters &voters)
@@ -82,17 +63,11 @@ QStringList lintApprovers(const PolicyVoters &voters)
         return {};
     const api::Workflow &workflow = voters.workflow();
     const api::ApproverGroups groups = api::groupsOf(workflow);
-    // Findings fail pipelines, so we only report a lone approver if the workflow uses a feature
-    // that version 0.2.0 didn't have. For other workflows, sbctl prints a note.
-    const bool isNew =
-        groups.size() > 1 || workflow.remindAfterSeconds > 0 || workflow.emergencyRoleId;
     QStringList texts;
     if (const auto few = tooFewEverywhere(voters))
         texts.append(groups.size() > 1
                          ? shortageOf(groups, *few)
                          : quorumText(workflow.minApprovers, static_cast<int>(few->size())));
-    else if (isNew)
-        texts = singleApproverWarnings(groups, voters.membersIn(voters.areas()));
     if (voters.lacksEmergencyRoleIn(voters.areas()))
         texts.append(noEmergencyRoleText(workflow));
     return texts;
@@ -119,6 +94,29 @@ QStringList localShortagesOf(const RuleSet &rules, PolicyVoters voters)
         texts.append(
             u"No one can give emergency approval %1, where the rule %2 requires the role %3."_s.arg(
                 unheld, name, core::quoted(workflow.emergencyRoleName)));
+    return texts;
+}
+
+QStringList singleApproversOf(const PolicyVoters &voters)
+{
+    if (voters.areas().empty() || tooFewEverywhere(voters))
+        return {};
+    const api::ApproverGroups groups = api::groupsOf(voters.workflow());
+    const std::vector<GroupMember> people = voters.membersIn(voters.areas());
+    QStringList texts;
+    for (std::size_t at = 0; at < groups.size(); ++at) {
+        const auto isIn = [at](const GroupMember &one) { return (one.groups & (1U << at)) != 0; };
+        if (groups[at].minApprovers == 0 || std::ranges::count_if(people, isIn) != 1)
+            continue;
+        const QString role = groups.size() > 1 && !groups[at].roleId.isNull()
+                                 ? u" for the role %1"_s.arg(core::quoted(groups[at].roleName))
+                                 : QString();
+        texts.append(u"Only %1 can approve requests%2 under the rule %3, so requests will be "
+                     u"delayed whenever "
+                     u"that person is away. Add a second approver."_s.arg(
+                         std::ranges::find_if(people, isIn)->name, role,
+                         core::quoted(voters.policy().name)));
+    }
     return texts;
 }
 

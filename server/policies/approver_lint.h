@@ -10,6 +10,9 @@ namespace sb::domain {
 /// Returns a sentence for each shortage that lintApprovers() doesn't report because it only affects
 /// some environments.
 [[nodiscard]] QStringList localShortagesOf(const RuleSet &rules, PolicyVoters voters);
+/// Returns a sentence for each approver group that depends on one person, unless the policy has too
+/// few approvers anyway.
+[[nodiscard]] QStringList singleApproversOf(const PolicyVoters &voters);
 
 [[nodiscard]] QString noEmergencyRoleText(const api::Workflow &workflow);
 

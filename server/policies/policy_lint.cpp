@@ -119,6 +119,17 @@ public:
         return std::move(m_findings);
     }
 
+    std::vector<LintFinding> singleApprovers()
+    {
+        for (const LiveRule &rule : m_rules) {
+            if (!rule.workflow)
+                continue;
+            for (const QString &text : singleApproversOf(votersOf(rule)))
+                report(LintCode::SingleApprover, rule, text);
+        }
+        return std::move(m_findings);
+    }
+
     std::vector<LintFinding> laxProduction()
     {
         const auto forAll = std::ranges::find_if(m_rules, [](const LiveRule &rule) {
@@ -220,8 +231,6 @@ private:
     {
         if (m_input.subjects && !m_input.subjects->contains(rule.policy->id))
             return;
-        // Clients only know a fixed set of codes, and this is also the closest one for having only
-        // a single approver.
         for (const QString &text : lintApprovers(votersOf(rule)))
             report(LintCode::QuorumTooLarge, rule, text);
     }
@@ -235,7 +244,7 @@ private:
             report(LintCode::NeverMatches, rule,
                    u"This rule only matches changes, and database roles can't be changed."_s);
         else if (rule.workflow->maxAccessSeconds == 0)
-            report(LintCode::NeverMatches, rule, timedAccessAdvice(rule.workflow->name));
+            report(LintCode::NoTimedAccess, rule, timedAccessAdvice(rule.workflow->name));
     }
 
     /// Returns why no request can match the rule, or an empty string if some request can.
@@ -466,7 +475,6 @@ private:
         });
         if (listed.isEmpty())
             return;
-        // Clients only know a fixed set of codes, so use the closest one.
         LintFinding finding{.code = LintCode::LaxByEnvironment,
                             .detail =
                                 u"No rule covers production in %1, so only the default workflow "
@@ -542,6 +550,11 @@ std::vector<LintFinding> lintPolicies(const LintInput &input)
 std::vector<LintFinding> findLocalShortages(const LintInput &input)
 {
     return Lint(input).localShortages();
+}
+
+std::vector<LintFinding> findSingleApprovers(const LintInput &input)
+{
+    return Lint(input).singleApprovers();
 }
 
 std::vector<LintFinding> findLaxProduction(const LintInput &input)

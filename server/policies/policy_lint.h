@@ -35,6 +35,9 @@ std::vector<api::LintFinding> lintPolicies(const LintInput &input);
 /// Returns a note for each rule that has enough approvers only in some of its environments.
 std::vector<api::LintFinding> findLocalShortages(const LintInput &input);
 
+/// Returns a note for each approval that only one person can give.
+std::vector<api::LintFinding> findSingleApprovers(const LintInput &input);
+
 /// Returns a note for each rule that wins in production but doesn't require the ticket or fresh
 /// login that the default rule does. The note's `otherPolicyId` refers to the default rule.
 std::vector<api::LintFinding> findLaxProduction(const LintInput &input);

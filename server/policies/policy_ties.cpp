@@ -140,7 +140,7 @@ std::vector<api::LintFinding> findTieNotes(const RuleSet &rules, int budget)
     for (const Policy *policy : tieCandidates(rules)) {
         for (const Policy *winner : finder.add(*policy, 1))
             notes.push_back(
-                {.code = api::LintCode::Shadowed,
+                {.code = api::LintCode::PriorityTie,
                  .policyId = policy->id,
                  .policyName = policy->name,
                  .otherPolicyId = winner->id,
@@ -151,7 +151,7 @@ std::vector<api::LintFinding> findTieNotes(const RuleSet &rules, int budget)
                               QString::number(policy->priority))});
         if (finder.isOutOfBudget()) {
             notes.push_back(
-                {.code = api::LintCode::Shadowed,
+                {.code = api::LintCode::PriorityTie,
                  .detail = u"Could not check all rules for overlaps because too many have the same "
                            u"priority. The check stopped at %1 (priority %2)."_s.arg(
                                core::quoted(policy->name), QString::number(policy->priority))});

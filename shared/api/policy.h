@@ -65,8 +65,8 @@ enum class LintCode {
     /// Higher-ranked rules match everything that this rule matches, or a higher-ranked but weaker
     /// rule takes precedence in part of production.
     Shadowed,
-    /// The workflow needs more votes than there are eligible users, depends on one person, or has
-    /// an emergency role without holders.
+    /// The workflow needs more votes than there are eligible users, or has an emergency role
+    /// without holders.
     QuorumTooLarge,
     /// The prefix has no trailing slash, so it also matches other names that start with it.
     PrefixWithoutSlash,
@@ -82,9 +82,25 @@ enum class LintCode {
     MissingLeadingSlash,
     /// A rule, grant or GitOps mapping uses a project or environment that has no targets.
     NoTargets,
+    /// An environment's monitoring doesn't cover one of its locations.
+    MonitoringGap,
+    /// A rule for database roles has a workflow that doesn't allow timed access.
+    NoTimedAccess,
+    /// A rule or path covers no known secret, although it could cover a new one.
+    NoKnownSecrets,
+    /// A rule loses to an overlapping rule with the same priority.
+    PriorityTie,
+    /// Only one person can give an approval that the rule requires.
+    SingleApprover,
+    /// A workflow notifies nobody about new requests.
+    NoChannels,
+    /// A policy, target or grant covers more requests since a store's default mount was set.
+    WidenedByDefaultMount,
+    /// A grant gives more or less access than it appears to.
+    MisleadingGrant,
 };
 
-constexpr EnumNames<LintCode, 9> enumNames(LintCode)
+constexpr EnumNames<LintCode, 17> enumNames(LintCode)
 {
     return {{{LintCode::NeverMatches, u"never_matches"},
              {LintCode::Shadowed, u"shadowed"},
@@ -94,7 +110,15 @@ constexpr EnumNames<LintCode, 9> enumNames(LintCode)
              {LintCode::LaxWhenLeftOut, u"lax_when_left_out"},
              {LintCode::ChannelNotServed, u"channel_not_served"},
              {LintCode::MissingLeadingSlash, u"missing_leading_slash"},
-             {LintCode::NoTargets, u"no_targets"}}};
+             {LintCode::NoTargets, u"no_targets"},
+             {LintCode::MonitoringGap, u"monitoring_gap"},
+             {LintCode::NoTimedAccess, u"no_timed_access"},
+             {LintCode::NoKnownSecrets, u"no_known_secrets"},
+             {LintCode::PriorityTie, u"priority_tie"},
+             {LintCode::SingleApprover, u"single_approver"},
+             {LintCode::NoChannels, u"no_channels"},
+             {LintCode::WidenedByDefaultMount, u"widened_by_default_mount"},
+             {LintCode::MisleadingGrant, u"misleading_grant"}}};
 }
 
 struct LintFinding

@@ -46,7 +46,7 @@ class LargestCall:
         self.knobs = [Knob(place, kind) for place in places if is_map(place) for kind in (COUNT, NAME, TEXT)]
         self.knobs += [Knob(place, COUNT) for place in places if isinstance(place.value, list)]
         self.knobs += [Knob(place, TEXT) for place in places if isinstance(place.value, str) and place.schema.get("format") != "uuid"
-                       and "enum" not in place.schema]
+                       and not place.schema.keys() & {"enum", "x-extensible-enum"}]
         # By index in `knobs`: the count or the text, and how many more bytes that made the server store.
         self.settings, self.gains = {}, {}
         self.start_settings = {index: 1 for index, knob in enumerate(self.knobs) if knob.kind == COUNT and knob.place.pointer in members}

@@ -83,7 +83,7 @@ class Description:
     def example(self, schema):
         """Returns a value for a member that the valid request leaves out, or None if the schema has no type."""
         schema = self.alternatives(schema)[0]
-        if values := schema.get("examples") or schema.get("enum"):
+        if values := schema.get("examples") or schema.get("enum") or schema.get("x-extensible-enum"):
             return values[0]
         kind = schema.get("type")
         required = {name: self.example(schema.get("properties", {}).get(name)) for name in schema.get("required", [])}

@@ -25,11 +25,9 @@ using storage::Transaction;
 
 namespace {
 
-/// Wraps a warning in a lint finding, because older clients only display findings. They know a
-/// fixed list of codes, so we use the closest one.
 api::LintFinding findingAboutAccess(const QString &warning)
 {
-    return {.code = api::LintCode::LaxWhenLeftOut, .detail = warning};
+    return {.code = api::LintCode::MisleadingGrant, .detail = warning};
 }
 
 QString remarkIfDisabled(const api::User &user)

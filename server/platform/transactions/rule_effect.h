@@ -24,7 +24,7 @@ using EndRuleChange = std::function<api::Effect(std::vector<AuditEvent> &)>;
 using BeginRuleChange = EndRuleChange (*)(storage::Transaction &, RuleWrites);
 
 /// Stores the effect in the response, unless there is nothing to report. A path that mistakenly
-/// starts with its mount is also added as a warning, for clients that only show warnings.
+/// starts with its mount is also added as a warning, because it can never match.
 template <typename Body> void setEffect(Body &body, api::Effect effect)
 {
     if constexpr (requires { body.warnings; }) {

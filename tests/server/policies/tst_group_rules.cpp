@@ -80,8 +80,7 @@ private Q_SLOTS:
         const PossibleVoter tom = memberOf(u"Tom"_s, {team});
         const PossibleVoter all = memberOf(u"Al"_s, {team, security, legal});
         row("two each", {memberOf(u"Bo"_s, {team, security, legal}), tom, all}, {});
-        row("one for a group", {tom, memberOf(u"Sam"_s, {team, security}), all},
-            u"Only Al can approve for the role “legal”"_s);
+        row("one for a group", {tom, memberOf(u"Sam"_s, {team, security}), all}, {});
         row("an empty group", {tom, memberOf(u"Lea"_s, {legal})},
             u"needs 1 approval from “security”, but nobody can approve for this role."_s);
         row("one for two groups", {tom, memberOf(u"Tia"_s, {team}), all},
@@ -102,6 +101,19 @@ private Q_SLOTS:
         QCOMPARE(findings.size(), expectedDetail.isEmpty() ? 0 : 1);
         QVERIFY2(expectedDetail.isEmpty() || findings[0].detail.contains(expectedDetail),
                  expectedDetail.isEmpty() ? "" : qPrintable(findings[0].detail));
+    }
+
+    void groupWithOneApproverGetsNote()
+    {
+        const api::Workflow workflow = workflowWith({security, legal});
+        const auto notes = findSingleApprovers(
+            {{.policies = {{.name = u"p"_s, .workflowId = workflow.id}}, .workflows = {workflow}},
+             {memberOf(u"Tom"_s, {team}), memberOf(u"Sam"_s, {team, security}),
+              memberOf(u"Al"_s, {team, security, legal})}});
+        QCOMPARE(notes.size(), 1);
+        QVERIFY(notes[0].code == api::LintCode::SingleApprover);
+        QVERIFY2(notes[0].detail.startsWith(u"Only Al can approve requests for the role “legal”"_s),
+                 qPrintable(notes[0].detail));
     }
 
     void lintTreatsWorkflowWithoutApproverGroupAsWeaker()

@@ -54,7 +54,8 @@ QStringList notesOf(BrokerFixture &fixture, const QString &name = u"admin"_s)
     QStringList notes = detailsAt(fixture, lintPath + u"?notes=true"_s, name);
     notes.removeIf([](const QString &note) {
         return note.contains(u"does not notify anyone"_s) || note.startsWith(u"Covers "_s) ||
-               note.startsWith(u"Does not cover any "_s) || note.contains(u"” applies to "_s);
+               note.startsWith(u"Does not cover any "_s) || note.contains(u"” applies to "_s) ||
+               note.endsWith(u"Add a second approver."_s);
     });
     return notes;
 }

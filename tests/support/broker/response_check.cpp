@@ -22,7 +22,8 @@ constexpr qsizetype maxValues = 20'000'000;
 constexpr auto timePattern = R"(^\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01]))"
                              R"(T([01]\d|2[0-3])(:[0-5]\d){2}(\.\d+)?(Z|[+-]\d\d:[0-5]\d)$)"_L1;
 
-/// Clients ignore unknown members. These tests reject them, so that every member is documented.
+/// Clients accept unknown members and enum values. These tests reject them, so that all are
+/// documented.
 QJsonValue closed(const QJsonValue &value)
 {
     if (value.isArray()) {
@@ -44,6 +45,8 @@ QJsonValue closed(const QJsonValue &value)
         members.insert(name.toString(), QJsonObject());
         object.insert(u"properties"_s, members);
     }
+    if (object.contains("x-extensible-enum"_L1))
+        object.insert(u"enum"_s, object.take("x-extensible-enum"_L1));
     // valijson compiles its expression for this format anew for each value, which takes
     // milliseconds. It compiles a pattern once.
     if (object.value("format"_L1) == "date-time"_L1) {
