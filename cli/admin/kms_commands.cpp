@@ -91,8 +91,8 @@ QString resultText(const Moved &moved)
         moved.fingerprintKeys > 0 ? u", along with the fingerprint key"_s : QString());
 }
 
-/// Returns the result as version 0.1.0 worded it, which scripts rely on.
-QString releasedText(const Moved &moved)
+/// Returns the result for a pipe. Scripts read the counts from it.
+QString pipedResult(const Moved &moved)
 {
     return u"moved %1 values and %2 tokens to the current key%3"_s.arg(moved.wraps)
         .arg(moved.tokens)
@@ -113,7 +113,7 @@ void show(const Session &session, const Moved &moved)
                                     .endObject()
                                     .take()));
     else
-        print(terminalWidth() ? resultText(moved) : releasedText(moved));
+        print(terminalWidth() ? resultText(moved) : pipedResult(moved));
     if (moved.failed > 0)
         printError(u"Values that could not be decrypted: %1. They were left unchanged."_s.arg(
             moved.failed));

@@ -62,12 +62,14 @@ template <typename Row> QStringList reportCells(const Row &row)
 {
     QStringList cells;
     api::forEachField<Row>([&](const auto &field) { cells.append(reportCell(row.*field.member)); });
-    // Tables and CSV have no column for deletes and restores, which would look like ordinary
-    // changes, so mark them in `keys`.
+    // Tables and CSV have no column for deletes and restores, which the API describes as patches.
     if constexpr (std::is_same_v<Row, api::RequestReportRow>) {
-        if (row.deletesSecret || row.restoresSecret)
-            cells[reportMembers<Row>().indexOf("keys"_L1)] =
-                row.deletesSecret ? u"(delete)"_s : u"(restore)"_s;
+        if (row.deletesSecret || row.restoresSecret) {
+            const QStringList members = reportMembers<Row>();
+            const QString type = row.deletesSecret ? u"delete"_s : u"restore"_s;
+            cells[members.indexOf("type"_L1)] = type;
+            cells[members.indexOf("keys"_L1)] = u"(%1)"_s.arg(type);
+        }
     }
     return cells;
 }
@@ -76,7 +78,7 @@ template <typename Row> QByteArray pageAsCsv(const std::vector<Row> &rows, bool 
 {
     const bool isTerminal = terminalWidth().has_value();
     QStringList members = reportMembers<Row>();
-    // Scripts rely on the columns of version 0.4.0, so omit everything from these members onward.
+    // The columns never change, so omit everything from these members onward.
     if constexpr (std::is_same_v<Row, api::RequestReportRow>)
         members.resize(members.indexOf("secret_name"_L1));
     if constexpr (std::is_same_v<Row, api::AccessReportRow>)
@@ -124,8 +126,6 @@ void rewordForTerminal(const Row &row, const QStringList &members, QStringList &
 {
     if constexpr (std::is_same_v<Row, api::RequestReportRow>) {
         cells[members.indexOf("secret"_L1)] = row.shownName();
-        if (row.deletesSecret || row.restoresSecret)
-            cells[members.indexOf("type"_L1)] = row.deletesSecret ? u"delete"_s : u"restore"_s;
         if (row.status == "cancelled"_L1)
             cells[members.indexOf("status"_L1)] = u"withdrawn"_s;
     } else if constexpr (std::is_same_v<Row, api::AccessReportRow>) {

@@ -36,7 +36,13 @@ std::vector<Column> shownColumns(std::vector<Column> columns, bool isTerminal)
     return columns;
 }
 
-/// Returns the column's heading for a terminal. Piped output keeps the headings of version 0.1.0.
+QJsonValue valueInColumn(const QJsonValue &object, const Column &column)
+{
+    const QString text = column.replacement ? column.replacement(object) : QString();
+    return text.isEmpty() ? memberOf(object, column.member) : QJsonValue(text);
+}
+
+/// Returns the column's heading for a terminal. Piped output uses `title` as it is.
 QString readableTitle(const Column &column)
 {
     const QString &title = column.title;
@@ -103,7 +109,7 @@ void printForPeople(Session &session, const QJsonArray &list, std::vector<Column
     std::erase_if(columns, [&](const Column &column) {
         return column.shown == Shown::AtTerminal &&
                std::all_of(list.begin(), list.end(), [&](const QJsonValue &object) {
-                   return plainText(memberOf(object, column.member)).isEmpty();
+                   return plainText(valueInColumn(object, column)).isEmpty();
                });
     });
     ReadableText texts(session, ReadableText::Layout::Table);
@@ -127,7 +133,7 @@ void printForPeople(Session &session, const QJsonArray &list, std::vector<Column
     for (const QJsonValue &object : list) {
         QStringList &row = rows.emplace_back();
         for (const Column &column : columns) {
-            const QString text = texts.of(column.member, memberOf(object, column.member));
+            const QString text = texts.of(column.member, valueInColumn(object, column));
             row.append(cutOf(column.member) == Cut::Detail ? text.simplified() : text);
         }
     }
@@ -163,7 +169,7 @@ void printList(Session &session, const QJsonValue &list, const std::vector<Colum
     for (const QJsonValue &object : list.toArray()) {
         QStringList &row = rows.emplace_back();
         for (const Column &column : shown)
-            row.append(plainText(memberOf(object, column.member)));
+            row.append(plainText(valueInColumn(object, column)));
     }
     (void)writeOutput(tableText(head, rows).toUtf8());
 }
@@ -184,7 +190,7 @@ void printObject(Session &session, const QJsonValue &object, const std::vector<C
     }
     ReadableText texts(session, ReadableText::Layout::Fields);
     for (const Column &column : shown) {
-        const QJsonValue value = memberOf(object, column.member);
+        const QJsonValue value = valueInColumn(object, column);
         const QString text = isTerminal
                                  ? indented(texts.of(column.member, value), titleWidth + 1, *width)
                                  : terminalSafe(plainText(value));

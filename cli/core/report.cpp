@@ -24,10 +24,10 @@ int reportCreation(Session &session, const QString &sentence, const QJsonValue &
 }
 
 int reportChange(const Session &session, const QString &sentence, const QString &id,
-                 const QString &result, const QString &released)
+                 const QString &result, const QString &pipedText)
 {
     if (session.form() == OutputForm::Table) {
-        const QString &inPipe = released.isEmpty() ? result : released;
+        const QString &inPipe = pipedText.isEmpty() ? result : pipedText;
         print(terminalSafe(terminalWidth() ? sentence : inPipe));
         return exit_codes::done;
     }

@@ -7,11 +7,11 @@
 
 namespace sb::cli {
 
-/// Prints `sentence` at a terminal. Piped output keeps the wording of version 0.1.0, which is
-/// `released` if set and `result` otherwise. With -o json, prints an object with `result` and,
+/// Prints `sentence` at a terminal. A pipe gets
+/// `pipedText` if set and `result` otherwise. With -o json, prints an object with `result` and,
 /// unless it's empty, `id`. Returns `done`.
 int reportChange(const Session &session, const QString &sentence, const QString &id,
-                 const QString &result, const QString &released = {});
+                 const QString &result, const QString &pipedText = {});
 
 /// Prints `sentence` at a terminal. Otherwise shows the new object, so that scripts find its id.
 /// Returns `done`.

@@ -32,8 +32,8 @@ struct SessionSettings
     PipelineSettings pipeline = {};
 };
 
-/// Where a column is shown. Scripts read redirected output, so it keeps the columns of version
-/// 0.1.0.
+/// Where a column is shown. Scripts read redirected output, so its columns and their order never
+/// change.
 enum class Shown {
     Everywhere,
     InPipes,
@@ -49,6 +49,8 @@ struct Column
     QString title = {};
     QString member = {};
     Shown shown = Shown::Everywhere;
+    /// If this is set and returns a text for the object, the text is shown instead of `member`.
+    QString (*replacement)(const QJsonValue &object) = nullptr;
 };
 
 /// Allows a few quick retries of an idempotent call, so that a command survives a server restart or

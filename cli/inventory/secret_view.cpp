@@ -29,6 +29,15 @@ namespace names = contract::query_names;
 
 namespace {
 
+/// The API describes an executed delete as `changed`, and an executed restore as `undone`.
+QString deletedOrRestored(const QJsonValue &entry)
+{
+    const QString kind = entry[u"kind"].toString();
+    if (kind == "changed"_L1 && entry[u"deletes_secret"].toBool())
+        return u"deleted"_s;
+    return kind == "undone"_L1 && entry[u"restores_secret"].toBool() ? u"restored"_s : QString();
+}
+
 /// Returns the secret's discovery fields, which this command has to keep showing for compatibility.
 /// Returns an empty object if the secret is only known from a request.
 QJsonObject discoveredMembers(Session &session, const QString &id)
@@ -164,14 +173,15 @@ QString tagsText(const std::vector<api::RequestTag> &tags)
 int showHistory(Session &session, const QJsonValue &entries)
 {
     if (isForPrograms(session) || entries.toArray().isEmpty())
-        return session.showList(entries, {{u"AT"_s, u"at"_s},
-                                          {u"KIND"_s, u"kind"_s},
-                                          {u"WHO"_s, u"requester_email"_s},
-                                          {u"KEYS"_s, u"keys"_s},
-                                          {u"REQUEST"_s, u"request_id"_s},
-                                          {u"UNDONE"_s, u"undo/at"_s},
-                                          {u"APPROVAL"_s, u"approval_text"_s},
-                                          {u"JUSTIFICATION"_s, u"justification"_s}});
+        return session.showList(entries,
+                                {{u"AT"_s, u"at"_s},
+                                 {u"KIND"_s, u"kind"_s, Shown::Everywhere, deletedOrRestored},
+                                 {u"WHO"_s, u"requester_email"_s},
+                                 {u"KEYS"_s, u"keys"_s},
+                                 {u"REQUEST"_s, u"request_id"_s},
+                                 {u"UNDONE"_s, u"undo/at"_s},
+                                 {u"APPROVAL"_s, u"approval_text"_s},
+                                 {u"JUSTIFICATION"_s, u"justification"_s}});
     constexpr int minTextWidth = 20;
     for (const QJsonValue &each : entries.toArray()) {
         const auto entry = parsed<api::SecretHistoryEntry>(each.toObject());

@@ -72,6 +72,15 @@ api::Store namedStore(Session &session, const Invocation &given)
     return storeAmong(fetchStores(session), given);
 }
 
+/// Returns why no agent takes the store's jobs, or an empty string if one does.
+QString lackOfAgents(const QJsonValue &store)
+{
+    const QString health = store[u"health"].toString();
+    const bool isUnserved = health == api::toName(api::StoreHealth::NoAgent) ||
+                            health == api::toName(api::StoreHealth::Offline);
+    return isUnserved ? store[u"health_text"].toString() : QString();
+}
+
 int listStores(Session &session, const Invocation &)
 {
     constexpr int usualInterval = 3600;
@@ -96,20 +105,20 @@ int listStores(Session &session, const Invocation &)
         }
     }
     const int shown = session.showList(
-        rows,
-        {{u"ID"_s, u"id"_s, Shown::InPipes},
-         {u"PROVIDER"_s, u"provider_type"_s},
-         {u"NAME"_s, u"name"_s},
-         {u"AGENTS"_s, u"agent_count"_s},
-         {u"SECRETS"_s, u"secret_count"_s},
-         {u"MOUNT"_s, u"default_mount"_s, Shown::InPipes},
-         {u"MOUNT"_s, u"default_mount"_s, Shown::AtTerminal},
-         {u"HOURLY"_s, u"auto_discover"_s, Shown::InPipes},
-         {u"EVERY"_s, u"discover_every_seconds"_s, Shown::AtTerminal},
-         {u"DISCOVERED"_s, u"last_discovery_at"_s},
-         {u"HEALTH"_s, u"health"_s, Shown::AtTerminal},
-         {u"PROBLEM"_s, u"trouble|lock_note|name_note|mount_note|discovery_note"_s, Shown::InPipes},
-         {u"LOCK"_s, u"lock_text"_s, Shown::InPipes}});
+        rows, {{u"ID"_s, u"id"_s, Shown::InPipes},
+               {u"PROVIDER"_s, u"provider_type"_s},
+               {u"NAME"_s, u"name"_s},
+               {u"AGENTS"_s, u"agent_count"_s},
+               {u"SECRETS"_s, u"secret_count"_s},
+               {u"MOUNT"_s, u"default_mount"_s, Shown::InPipes},
+               {u"MOUNT"_s, u"default_mount"_s, Shown::AtTerminal},
+               {u"HOURLY"_s, u"auto_discover"_s, Shown::InPipes},
+               {u"EVERY"_s, u"discover_every_seconds"_s, Shown::AtTerminal},
+               {u"DISCOVERED"_s, u"last_discovery_at"_s},
+               {u"HEALTH"_s, u"health"_s, Shown::AtTerminal},
+               {u"PROBLEM"_s, u"trouble|lock_note|name_note|mount_note|discovery_note"_s,
+                Shown::InPipes, lackOfAgents},
+               {u"LOCK"_s, u"lock_text"_s, Shown::InPipes}});
     // Print the notes below the table, because a column would truncate them.
     if (isForPeople && !notes.isEmpty())
         print(u'\n' + notes.join(u'\n'));

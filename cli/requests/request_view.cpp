@@ -136,10 +136,18 @@ QString ofText(const QJsonValue &object, QStringView part, QStringView whole)
     return u"%1 of %2"_s.arg(object[part].toInt()).arg(object[whole].toInt());
 }
 
+/// The API describes deletes and restores as patches with a flag.
+QString deleteOrRestore(const QJsonValue &request)
+{
+    if (request[u"deletes_secret"].toBool())
+        return u"delete"_s;
+    return request[u"restores_secret"].toBool() ? u"restore"_s : QString();
+}
+
 std::vector<Column> requestFieldsForPrograms()
 {
     return {{u"id"_s, u"id"_s},
-            {u"type"_s, u"type"_s},
+            {u"type"_s, u"type"_s, Shown::Everywhere, deleteOrRestore},
             {u"status"_s, u"status"_s},
             {u"requester"_s, u"requester_name"_s},
             {u"provider"_s, u"location/provider_type"_s},
@@ -359,7 +367,7 @@ bool isForPrograms(const Session &session)
 std::vector<Column> requestListColumns()
 {
     return {{u"ID"_s, u"id"_s},
-            {u"TYPE"_s, u"type"_s},
+            {u"TYPE"_s, u"type"_s, Shown::Everywhere, deleteOrRestore},
             {u"STATUS"_s, u"status"_s},
             {u"PROVIDER"_s, u"location/provider_type"_s},
             {u"SECRET"_s, u"location/effective_ref"_s},

@@ -2,6 +2,7 @@
 // the agents.
 #include "tests/cli/sbctl_fixture.h"
 #include "tests/cli/text_checks.h"
+#include "tests/support/services/postgres_fixture.h"
 #include "tests/support/signed_orders.h"
 
 #include <QJsonArray>
@@ -81,6 +82,17 @@ private Q_SLOTS:
                      uR"(MOUNT\s+HOURLY\s+DISCOVERED)"_s);
         VERIFY_MATCH(QString::fromUtf8(admin(u"store show vault eu"_s).out),
                      uR"(hourly discovery:\s+(yes|true))"_s);
+    }
+
+    void pipedListReportsStoreWithoutAgents()
+    {
+        QString owner = m_fixture->programs.databaseUrl();
+        owner.replace(u"sb_app"_s, u"sb_owner"_s);
+        test::runSql(owner, "INSERT INTO stores (provider_type, name, auto_discover) VALUES "
+                            "('gcp-sm', 'idle', false)");
+        const QString list = QString::fromUtf8(admin(u"store list"_s).out);
+        test::runSql(owner, "DELETE FROM stores WHERE name = 'idle'");
+        VERIFY_MATCH(list, u"idle .*No agent serves this store"_s);
     }
 
     void storeCanBeSelectedByTypeNameOrIdPrefix()

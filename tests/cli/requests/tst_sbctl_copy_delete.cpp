@@ -419,8 +419,15 @@ private Q_SLOTS:
         QCOMPARE(stored(u"shop/old"_s), m_values);
         const QByteArray report = admin(u"report requests -o csv"_s).out;
         QVERIFY2(report.contains("(delete)") && report.contains("(restore)"), report.constData());
+        QVERIFY2(report.contains(",delete,") && report.contains(",restore,"), report.constData());
         VERIFY_MATCH(m_fixture->shownBy(m_admin, u"report requests"_s),
                      u"(?s) restore .* delete "_s);
+        VERIFY_MATCH(QString::fromUtf8(developer(u"request list"_s).out),
+                     u"(?s) restore +executed .* delete +executed "_s);
+        VERIFY_MATCH(QString::fromUtf8(developer(u"request show "_s + id).out), u"type: +delete"_s);
+        const QByteArray history = admin(u"secret history shop/old"_s).out;
+        QVERIFY2(history.contains("  restored  ") && history.contains("  deleted  "),
+                 history.constData());
     }
 
     void requestingAndApprovingDeletePromptInTerminal()
