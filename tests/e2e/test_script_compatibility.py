@@ -18,6 +18,10 @@ INTENDED = {
     ("sbctl change shop/db --value-stdin PASSWORD --reason x <<<changeme >/dev/null", "exit code 0 is now 6"): "A value problem needs --yes.",
     ('sbctl request show "" >/dev/null', "exit code 0 is now 2"): "An empty ID no longer means the most recent request.",
     ("sbctl workflow update standard --min-approvers 0 >/dev/null", "exit code 0 is now 6"): "A weaker rule needs --yes.",
+    **{(command, f"“{path}.second_factor{kind}” is gone"): "A user has only has_second_factor."
+       for command, path in (('user add ada@example.org --password-stdin <<<"$PASSWORD"', ""), ("user add ci@example.org --service", ""),
+                             ("user list", "[]"))
+       for kind in ("", " as bool")},
 }
 
 Step = collections.namedtuple("Step", "person mark command")
