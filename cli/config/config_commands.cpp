@@ -220,7 +220,7 @@ void showReview(const Proposal &proposal)
 
 void showSteps(const std::vector<ConfigStep> &steps)
 {
-    // Piped output keeps the wording of version 0.1.0.
+    // Scripts read the piped wording.
     if (steps.empty())
         print(terminalWidth() ? u"No changes."_s : u"nothing to do"_s);
     for (const ConfigStep &step : steps) {

@@ -66,7 +66,7 @@ int keepLogin(Session &session, const Invocation &given, const LoginSession &ope
         return session.showObject(
             QJsonObject{{u"email"_s, opened.email}, {u"session_expires_at"_s, end}}, {});
     const bool isTerminal = terminalWidth().has_value();
-    // Piped output keeps the wording of version 0.1.0.
+    // Scripts read the piped wording.
     print(isTerminal ? u"Logged in as %1 until %2."_s.arg(terminalSafe(opened.email),
                                                           localTime(opened.expiresAt))
                      : u"logged in as %1 until %2"_s.arg(terminalSafe(opened.email), end));

@@ -18,7 +18,7 @@ const QString listGains = uR"(
                                               AND (s.store_id = st.id) IS NOT FALSE)),
     grants (holder, role_id, scope, created_at) AS (
         SELECT u.email, g.role_id, g.scope, g.granted_at FROM user_roles g JOIN users u ON u.id = g.user_id
-        WHERE g.scope <> '{}' AND NOT coalesce((to_jsonb(g) ->> 'from_group')::boolean, false)
+        WHERE g.scope <> '{}' AND NOT g.from_group
         UNION ALL SELECT 'group ' || group_name, role_id, scope, created_at FROM group_roles),
     rules (kind, name, holder, scope, created_at) AS (
         SELECT 'policy', name, NULL, selector, created_at FROM policy_rules WHERE enabled AND jsonb_exists(selector, 'kv_mount')
