@@ -125,8 +125,9 @@ STORES = f"""
         SELECT pg_temp.id('store', n), 'vault', 'store-' || n, '{MOUNT}', now() - interval '3 years', now() FROM generate_series(0, :stores - 1) n;
     INSERT INTO discoveries (store_id, kv_mount, prefix, labels, not_listed, started_at)
         SELECT pg_temp.id('store', n), '{MOUNT}', '', '{{}}', '[]', now() FROM generate_series(0, :stores - 1) n;
-    INSERT INTO agents (id, name, scope, scope_providers, secret_hash, public_key, public_key_algorithm, stores)
-        SELECT pg_temp.id('agent', n), 'agent ' || n, '{{"provider_type": "vault"}}', '{{vault}}', sha256(lpad(n::text, 43, '0')::bytea),
+    INSERT INTO agents (id, name, scope, scope_providers, scope_clusters, secret_hash, public_key, public_key_algorithm, stores)
+        SELECT pg_temp.id('agent', n), 'agent ' || n, jsonb_build_object('provider_type', 'vault', 'cluster_name', 'store-' || n),
+               '{{vault}}', ARRAY['store-' || n], sha256(lpad(n::text, 43, '0')::bytea),
                sha256(n::text::bytea), 'x25519', jsonb_build_array(jsonb_build_object('provider_type', 'vault', 'cluster_name', 'store-' || n))
         FROM generate_series(0, :stores - 1) n;
     INSERT INTO secrets (id, cluster_name, provider_type, provider_config, secret_ref, labels, version, changed_at, form, key_count, key_names,

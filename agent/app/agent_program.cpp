@@ -199,7 +199,6 @@ Stores storesFrom(AgentConfig &config, crypto::RandomSource &random)
     for (const QString &type : config.types())
         stores.emplace(type, Store{.type = type,
                                    .cluster = config.clusterName,
-                                   .servesScope = !config.clusterName.isEmpty(),
                                    .provider = providerOf(type, config, random)});
     for (StoreSettings &more : config.more) {
         for (const QString &type : more.types())

@@ -6,9 +6,8 @@ namespace sb::agent {
 
 Stores::const_iterator findStore(const Stores &stores, const QString &type, const QString &cluster)
 {
-    // At most one store of each type serves all clusters: the one configured by environment
-    // variables.
-    auto forAll = stores.end();
+    // At most one store of each type has no name: the one configured by environment variables.
+    auto nameless = stores.end();
     auto only = stores.end();
     int number = 0;
     for (auto store = stores.begin(); store != stores.end(); ++store) {
@@ -17,12 +16,12 @@ Stores::const_iterator findStore(const Stores &stores, const QString &type, cons
             continue;
         if (!cluster.isEmpty() && each.cluster == cluster)
             return store;
-        if (each.cluster.isEmpty() || (each.servesScope && !cluster.isEmpty()))
-            forAll = store;
+        if (each.cluster.isEmpty())
+            nameless = store;
         only = store;
         ++number;
     }
-    return forAll == stores.end() && cluster.isEmpty() && number == 1 ? only : forAll;
+    return nameless == stores.end() && cluster.isEmpty() && number == 1 ? only : nameless;
 }
 
 bool hasDatabaseUsers(const Stores &stores)

@@ -14,11 +14,9 @@ struct Store
 {
     /// Provider type, such as `vault`.
     QString type = {};
-    /// The name that jobs use to choose among several stores of one type (`cluster_name`). If
-    /// empty, the store serves every cluster in the agent's scope.
+    /// The name that jobs use to choose among several stores of one type (`cluster_name`). May be
+    /// empty.
     QString cluster = {};
-    /// The store also serves every cluster in the agent's scope that has no store of its own.
-    bool servesScope = false;
     std::unique_ptr<Provider> provider = {};
 };
 
@@ -27,9 +25,9 @@ struct Store
 using Stores = std::map<QString, Store>;
 
 /// Returns the store for a job, or end() if there is none. `cluster` is empty if the job names
-/// none. Prefers the store with that name, and falls back to the one that serves all clusters. A
-/// job without a cluster goes to the unnamed store, or to the only store of its type. The server
-/// only hands out jobs for which these rules select the intended store.
+/// none. Prefers the store with that name, and falls back to the one without a name. A
+/// job without a cluster goes to the store without a name, or to the only store of its type. The
+/// server only hands out jobs for which these rules select the intended store.
 [[nodiscard]] Stores::const_iterator findStore(const Stores &stores, const QString &type,
                                                const QString &cluster);
 

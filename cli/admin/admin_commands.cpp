@@ -128,7 +128,7 @@ bool warnOfSharedStoreNames(Session &session, const Invocation &given)
 {
     const QStringList providers = given.options.value(u"--provider"_s);
     const QStringList names = given.options.value(u"--store"_s);
-    if (providers.isEmpty() || names.isEmpty())
+    if (providers.isEmpty())
         return false;
     // Ignore errors, because creating an agent must also work for someone who can't list stores.
     const auto page = session.tryGet(contract::pathOf(routes::stores), {{u"limit"_s, u"1000"_s}});
@@ -182,8 +182,7 @@ void printAgentSetup(const Session &session, const Invocation &given, const QStr
     if (setup.providers.contains(u"file"_s))
         print(u"Add the directory to ReadWritePaths: systemctl edit sb-agent"_s);
     print(u"Start the agent: systemctl enable --now sb-agent"_s);
-    const QString store =
-        setup.storeName.isEmpty() ? u"STORE"_s : api::settingWord(setup.storeName);
+    const QString store = api::settingWord(setup.storeName);
     for (const QString &type : setup.providers.isEmpty() ? QStringList{u"TYPE"_s} : setup.providers)
         print(terminalSafe(u"Then test it: sbctl job discover %1 --store %2"_s.arg(
             api::settingWord(type), store)));
@@ -282,6 +281,9 @@ int createAgent(Session &session, const Invocation &given)
     if (hasToken && given.has(toIdentityFile))
         stop(u"An identity file contains a secret, so it cannot be combined with %1, %2 or %3."_s
                  .arg(asToken, enrollmentFile, enrollmentValid));
+    if (!given.has(u"--store"_s))
+        stop(u"Specify the agent's store with --store. For an agent without "
+             u"SB_CLUSTER_NAME, use “--store default”."_s);
     session.requireLogin();
     const bool hasUnknownType = warnOfUnknownProviders(given);
     if (warnOfSharedStoreNames(session, given) || hasUnknownType)
@@ -436,7 +438,7 @@ std::vector<Command> adminCommands()
          .options = {{u"--provider"_s, u"PROVIDER"_s,
                       u"Type of secret store that the agent serves (default: any)"_s, true},
                      {u"--store"_s, u"STORE"_s,
-                      u"Name of a store that the agent serves (default: any)"_s, true},
+                      u"Name of a store that the agent serves (required)"_s, true},
                      {asToken,
                       {},
                       u"Print an enrollment token that the agent uses to create its own secret"_s},

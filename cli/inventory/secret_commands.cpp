@@ -13,6 +13,7 @@
 #include "cli/terminal/terminal_text.h"
 #include "cli/terminal/time_input.h"
 #include "shared/api/discovered_secret.h"
+#include "shared/api/location.h"
 #include "shared/api/request_text.h"
 #include "shared/codec/json_writer.h"
 #include "shared/contract/routes.h"
@@ -318,20 +319,20 @@ int showDiscoveryResult(Session &session, const QJsonValue &job)
     return exit_codes::done;
 }
 
-/// Returns the ID of an online agent of the unnamed store, if other stores of the same type exist.
-/// Without an agent ID, a job that names no store could run in any of them. Returns an empty string
-/// in all other cases.
-QString agentOfUnnamedStore(Session &session, const QString &type)
+/// Returns the ID of an online agent of the store `default`, if other stores of the same type
+/// exist. Without an agent ID, a job that names no store could run in any of them. Returns an empty
+/// string in all other cases.
+QString agentOfDefaultStore(Session &session, const QString &type)
 {
     std::vector<api::Store> stores = fetchStores(session);
-    std::erase_if(stores, [&](const api::Store &store) { return store.providerType != type; });
-    const auto unnamed = std::ranges::find(stores, QString(), &api::Store::name);
-    if (stores.size() < 2 || unnamed == stores.end())
+    std::erase_if(stores, [&](const api::Store &one) { return one.providerType != type; });
+    const auto store = std::ranges::find_if(stores, api::isDefaultStore, &api::Store::name);
+    if (stores.size() < 2 || store == stores.end())
         return {};
-    const auto online = std::ranges::find_if(unnamed->agents, [](const api::StoreAgent &agent) {
+    const auto online = std::ranges::find_if(store->agents, [](const api::StoreAgent &agent) {
         return agent.status == api::AgentStatus::Active && agent.trouble.isEmpty();
     });
-    return online == unnamed->agents.end() ? QString() : core::toText(online->id);
+    return online == store->agents.end() ? QString() : core::toText(online->id);
 }
 
 int discover(Session &session, const Invocation &given)
@@ -348,7 +349,7 @@ int discover(Session &session, const Invocation &given)
     if (given.has(u"--agent-id"_s))
         agentId = lookUpId(session, agentRoutes, given.value(u"--agent-id"_s));
     else if (maySee && given.value(u"--store"_s).isEmpty())
-        agentId = agentOfUnnamedStore(session, given.argument(u"provider"_s));
+        agentId = agentOfDefaultStore(session, given.argument(u"provider"_s));
     checkedPrefix(session, given.value(u"--scope"_s));
     const QByteArray body = discoverJson(given, agentId);
     if (body.isEmpty())
@@ -426,7 +427,7 @@ std::vector<Command> secretCommands()
          .positionals = {u"provider"_s},
          .options =
              {{u"--store"_s, u"STORE"_s,
-               u"Store name (default: the unnamed store if there is one, otherwise any store)"_s},
+               u"Store name (default: the store “default” if there is one, otherwise any store)"_s},
               {u"--agent-id"_s, u"AGENT"_s, u"Agent to run the discovery (default: any)"_s},
               {u"--scope"_s, u"TEXT"_s, u"Only secrets whose path starts with this text"_s},
               {u"--label"_s, u"KEY=VALUE"_s, u"Only secrets with this label"_s, true},

@@ -58,9 +58,8 @@ api::Store storeAmong(const std::vector<api::Store> &stores, const Invocation &g
                      hasName ? storeTitle(type, name) : core::quoted(type),
                      didYouMean(name, others))),
              exit_codes::notFound);
-    printError(terminalSafe(
-        u"%1 stores match %2. Use the store's ID, or add its name (\"\" for an unnamed store):"_s
-            .arg(QString::number(found.size()), core::quoted(type))));
+    printError(terminalSafe(u"%1 stores match %2. Use the store's ID, or add its name:"_s.arg(
+        QString::number(found.size()), core::quoted(type))));
     for (const api::Store &store : found)
         printError(terminalSafe(u"  %1  %2"_s.arg(core::toText(store.id), storeTitle(store))));
     throw Stop{exit_codes::usage};
@@ -92,8 +91,6 @@ int listStores(Session &session, const Invocation &)
     for (const api::Store &store : fetchStores(session)) {
         hasOtherInterval |= store.discoverEverySeconds.value_or(usualInterval) != usualInterval;
         QJsonObject row = store.source;
-        if (isForPeople && store.name.isEmpty())
-            row[u"name"] = u"(no name)"_s;
         if (isForPeople && !store.discoverEverySeconds)
             row[u"discover_every_seconds"] = u"off"_s;
         rows.append(row);
@@ -295,7 +292,7 @@ Command aboutStore(Command command)
     command.optionalPositionals = {storeWord};
     command.help +=
         u"\n\nSpecify the store by type and name, or by ID. The type alone is enough if there is "
-        u"only one store of that type. For an unnamed store, use \"\" as the name."_s;
+        u"only one store of that type."_s;
     return command;
 }
 
@@ -341,11 +338,10 @@ std::vector<Command> storeCommands()
          .options = withEffectOption({Option{
              u"--merge"_s, {}, u"Merge with the store that already has the new name, if any"_s}}),
          .help = u"Rename a store\n\nThe store keeps its secrets, history and agents. The old name "
-                 u"remains as an alias for rules, scripts and the store's agents. For an unnamed "
-                 u"store, use \"\" as the name. You can merge two stores if one of them has no "
-                 u"agents or has been forgotten."_s,
+                 u"remains as an alias for rules, scripts and the store's agents. You can merge "
+                 u"two stores if one of them has no agents or has been forgotten."_s,
          .examples = {u"sbctl store rename vault prod prod-eu"_s,
-                      u"sbctl store rename vault \"\" prod --merge"_s},
+                      u"sbctl store rename vault default prod --merge"_s},
          .run = renameStore},
         {.words = {storeWord, u"drop-alias"_s},
          .positionals = {u"provider"_s, storeWord},

@@ -7,7 +7,7 @@
 
 namespace sb::cli {
 
-/// Sets the draft's store. An empty `name` selects the unnamed store.
+/// Sets the draft's store. An empty `name` selects the store that is or once was `default`.
 void setStoreName(client::RequestDraft &draft, const QString &name);
 
 /// Sets the draft's location to the one that the server resolved `name` to. Returns the secrets

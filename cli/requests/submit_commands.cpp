@@ -62,9 +62,7 @@ std::vector<Option> targetOptions()
          u"The secret's project (default: the project it belongs to)"_s},
         {u"--environment"_s, u"ENVIRONMENT"_s,
          u"The secret's environment (default: the environment it belongs to)"_s},
-        {u"--store"_s, u"STORE"_s,
-         u"Store name (default: the only store that has the secret), or \"\" for the unnamed "
-         u"store"_s}};
+        {u"--store"_s, u"STORE"_s, u"Store name (default: the only store that has the secret)"_s}};
     for (Option &option : optionsOf(providerMemberOptions()))
         options.push_back(std::move(option));
     return options;

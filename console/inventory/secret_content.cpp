@@ -185,8 +185,6 @@ api::AccessRequest requestAbout(const SecretDetails &secret, api::RequestType ty
                                .environment = secret.environment};
     if (request.kvMount)
         request.targetProviderConfig.insert(u"kvMount"_s, *request.kvMount);
-    if (!request.clusterName)
-        request.unnamedStore = true;
     return request;
 }
 

@@ -43,10 +43,7 @@ SecretToChange toChange(const api::DiscoveredSecret &secret)
         {.targetProviderType = secret.providerType, .targetSecretRef = secret.secretRef}};
     if (const QString mount = mountOf(secret); !mount.isEmpty())
         draft.targetProviderConfig.insert(u"kvMount"_s, mount);
-    if (secret.clusterName.isEmpty())
-        draft.unnamedStore = true;
-    else
-        draft.clusterName = secret.clusterName;
+    draft.clusterName = secret.clusterName;
     if (secret.projectId)
         draft.project = core::toText(*secret.projectId);
     draft.environment = secret.environment;

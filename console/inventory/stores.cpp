@@ -10,6 +10,7 @@
 #include "console/texts/store_type.h"
 #include "console/texts/workflow_text.h"
 #include "console/widgets/banner.h"
+#include "shared/api/location.h"
 #include "shared/client/dry_run_calls.h"
 #include "shared/model/permission.h"
 
@@ -28,8 +29,7 @@ namespace {
 /// Returns e.g. `Vault · eu-1`.
 QString storeTitle(const Store &store)
 {
-    return store.name.isEmpty() ? tr("%1 (unnamed)").arg(storeTypeName(store.providerType))
-                                : u"%1 · %2"_s.arg(storeTypeName(store.providerType), store.name);
+    return u"%1 · %2"_s.arg(storeTypeName(store.providerType), store.name);
 }
 
 QString nameOfType(const Store &store)
@@ -39,7 +39,7 @@ QString nameOfType(const Store &store)
 
 QString titleOfRow(const StoreRow &row)
 {
-    return oneLine(row.name.isEmpty() ? storeTitle(row) : row.name);
+    return oneLine(api::isDefaultStore(row.name) ? storeTitle(row) : row.name);
 }
 
 Chip healthOf(const StoreRow &store)
@@ -140,7 +140,7 @@ QString discoveryModeText(const Store &store)
 std::vector<Fact> storeFacts(const StoreRow &store)
 {
     QStringList aliases = store.aliases;
-    std::ranges::replace(aliases, QString(), tr("unnamed"));
+    aliases.removeAll(QString());
     std::vector<Fact> facts{{tr("Previous names"), aliases.join(u", "_s)},
                             {tr("Default mount"), store.defaultMount},
                             {tr("Last discovery"), store.lastDiscoveryAt
@@ -341,9 +341,6 @@ RecordAction<StoreRow> agentAdding(Session &session)
                                                   .vaultMount = store.defaultMount,
                                                   .clusters = {store.name}});
                 },
-            // Not offered for an unnamed store, because the new agent would be set up with a named
-            // store instead.
-            .isShown = [](const Store &store) { return !store.name.isEmpty(); },
             .placement = ActionPlacement::Main};
 }
 

@@ -76,7 +76,7 @@ private:
         QByteArrayList valueMarks = {};
     };
 
-    /// The secret as typed, and whether it's in the unnamed store.
+    /// The secret as typed, and whether it has `unnamed_store` set.
     using AskedPlace = std::pair<api::Location, std::optional<bool>>;
 
     [[nodiscard]] bool mustAskFor(const client::RequestDraft &draft) const;

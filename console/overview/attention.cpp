@@ -5,6 +5,7 @@
 #include "console/style/time_text.h"
 #include "console/style/tr.h"
 #include "console/texts/store_type.h"
+#include "shared/api/location.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
 
@@ -467,7 +468,8 @@ std::optional<CoverageSum> coverageSumOf(const OverviewFacts &facts)
 
 QString nameInOverview(const api::Store &store)
 {
-    return oneLine(store.name.isEmpty() ? storeTypeName(store.providerType) : store.name);
+    return oneLine(api::isDefaultStore(store.name) ? storeTypeName(store.providerType)
+                                                   : store.name);
 }
 
 } // namespace sb::console

@@ -18,8 +18,7 @@ PlaceFields::Place testedPlace(const QString &provider, const QString &store, co
 {
     return {.provider = provider,
             .options = mount.isEmpty() ? QJsonObject() : QJsonObject{{u"kvMount"_s, mount}},
-            .cluster = store,
-            .isStoreUnnamed = store.isEmpty()};
+            .cluster = store};
 }
 
 /// Returns a line for each group: `1 from leads: Ben, Carla`.

@@ -332,11 +332,8 @@ private:
                     return showProblem(problemText(response.error()));
                 for (const api::Store &store : response->items) {
                     if (!store.mountNote.isEmpty())
-                        m_mountNotes.append(oneLine(tr("Check store “%1” first. %2")
-                                                        .arg(store.name.isEmpty()
-                                                                 ? storeTypeName(store.providerType)
-                                                                 : store.name,
-                                                             store.mountNote)));
+                        m_mountNotes.append(oneLine(
+                            tr("Check store “%1” first. %2").arg(store.name, store.mountNote)));
                 }
                 if (!m_mountNotes.isEmpty())
                     m_preview->renew();

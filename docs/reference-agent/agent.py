@@ -10,7 +10,7 @@ ENV, ROOT, b64 = os.environ, os.environ["SB_FILE_ROOT"], lambda raw: base64.b64e
 BASE = f"{ENV['SB_CP_ENDPOINT'].rstrip('/')}/api/v1/agents/{ENV['SB_AGENT_ID']}"
 if not BASE.startswith("https://") and ENV.get("SB_INSECURE_TRANSPORT") != "true": raise SystemExit("SB_CP_ENDPOINT must be https")
 TYPE = ENV.get("STORE_TYPE", "file")  # use "other" for a store that has no type of its own
-KEY, STORES = X25519PrivateKey.generate(), [{"provider_type": TYPE}]  # a store without a name serves the agent's whole scope
+KEY, STORES = X25519PrivateKey.generate(), [{"provider_type": TYPE}]  # without a name, this is the only store in the agent's scope, or else `default`
 PUBLIC = KEY.public_key().public_bytes(serialization.Encoding.Raw, serialization.PublicFormat.Raw)
 class Moved(ValueError): pass  # nobody can tell whether an earlier claim has written
 class NoRedirect(urllib.request.HTTPRedirectHandler): redirect_request = lambda *_: None

@@ -12,7 +12,7 @@ import {visible} from './words.js';
 export async function requestDelete(secret) {
   const {provider_type: type, cluster_name: store, kv_mount: mount, effective_ref: ref} = secret.location;
   const target = {target_provider_type: type, target_secret_ref: ref, target_provider_config: mount ? {kvMount: mount} : {},
-    ...store ? {cluster_name: store} : {unnamed_store: true}, deletes_secret: true};
+    cluster_name: store, deletes_secret: true};
   const refuse = (/** @type {string} */ why) =>
     ask({title: 'Cannot delete this secret', submit: 'OK', cancel: '', fields: [h('p', {}, why)]});
   /** @type {RequestPreview | undefined} */

@@ -22,7 +22,7 @@ export function draftOf(request) {
   return {
     type: request.type,
     ref: where.effective_ref,
-    place: {provider: where.provider_type, cluster: where.cluster_name ?? '', isStoreUnnamed: request.unnamed_store, mount: where.kv_mount ?? '',
+    place: {provider: where.provider_type, cluster: where.cluster_name ?? (request.unnamed_store ? 'default' : ''), mount: where.kv_mount ?? '',
       tags: request.target_provider_config?.tagFilter},
     keys: request.target_keys.map((key) => ({key, random: generated.get(key)?.length, alphabet: generated.get(key)?.alphabet,
       ask: asked.get(key),

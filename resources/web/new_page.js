@@ -34,7 +34,6 @@ export function targetOf({ref, place, isWhole}) {
     target_provider_config: {kvMount: place.mount || undefined, tagFilter: place.tags, wholeValue: isWhole || undefined},
     target_secret_ref: ref,
     cluster_name: place.cluster || undefined,
-    unnamed_store: place.isStoreUnnamed || undefined,
   };
 }
 
@@ -91,8 +90,7 @@ export function newPage() {
   let isPlaceOfSecret = place.hasProvider();
   const picker = secretPicker(first.ref, {
     chosen(secret) {
-      place.set({...nowhere, provider: secret.provider_type, cluster: secret.cluster_name, isStoreUnnamed: !secret.cluster_name,
-        mount: secret.provider_config?.kvMount ?? ''});
+      place.set({...nowhere, provider: secret.provider_type, cluster: secret.cluster_name, mount: secret.provider_config?.kvMount ?? ''});
       isPlaceOfSecret = true;
       followType();
       preview.check();

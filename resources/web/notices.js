@@ -81,7 +81,7 @@ export function seen(request) {
 function notice(request, tone, text) {
   const {id} = request;
   const isAboutSet = setOf(request);
-  const place = request.target_scope.environment || request.location.cluster_name || 'the unnamed store';
+  const place = request.target_scope.environment || request.location.cluster_name || 'the default store';
   const name = isAboutSet ? `Set in ${visible(place)}` : secretText(request);
   const dismiss = () => {
     followed.delete(id);

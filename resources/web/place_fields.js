@@ -17,9 +17,6 @@ export function placeFields(first, providerChosen) {
   const mountField = field('KV mount', mount);
   const tagNote = h('p', {class: 'hint'});
   let {tags} = first;
-  // The store type, if the chosen secret is in that type's unnamed store.
-  let unnamedStoreType = '';
-  const hasUnnamedStore = () => unnamedStoreType !== '' && unnamedStoreType === provider.value;
   // Expand the fields if they are prefilled. A link's author may have chosen the store, so the user must see it before typing a value.
   const open = Boolean(first.provider || first.cluster || first.mount);
   const element = h('details', {open}, h('summary', {}, 'Provider and store'),
@@ -27,7 +24,6 @@ export function placeFields(first, providerChosen) {
   const tagsToSend = () => provider.value === 'aws-sm' ? tags : undefined;
   function followProvider() {
     mountField.hidden = provider.value !== 'vault';
-    cluster.setAttribute('placeholder', hasUnnamedStore() ? 'Unnamed' : 'Automatic');
     providerChosen(provider.value);
     const pairs = Object.entries(tagsToSend() ?? {}).map(([name, value]) => visible(`${name}=${value}`));
     setText(tagNote, pairs.length > 0 ? `The secret must have the ${pairs.length > 1 ? 'tags' : 'tag'} ${pairs.join(', ')}.` : '');
@@ -38,7 +34,6 @@ export function placeFields(first, providerChosen) {
   function set(place) {
     provider.value = storeTypeNames.has(place.provider) ? place.provider : '';
     cluster.value = place.cluster;
-    unnamedStoreType = place.isStoreUnnamed ? place.provider : '';
     mount.value = place.mount;
     tags = place.tags;
     followProvider();
@@ -50,7 +45,7 @@ export function placeFields(first, providerChosen) {
    * @returns {Place}
    */
   const peek = () => ({provider: provider.value, cluster: cluster.value.trim(), mount: mountField.hidden ? '' : mount.value.trim(),
-    isStoreUnnamed: hasUnnamedStore() && !cluster.value.trim(), tags: tagsToSend()});
+    tags: tagsToSend()});
 
   return {
     element,

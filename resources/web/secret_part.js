@@ -27,7 +27,7 @@ export const valuesAreLost = 'The values you entered will be lost.';
 export function secretPart({secret_name: secretName, location: where, project_name: project, environment}, firstKeys, {pause, changed}) {
   const name = visible(secretName);
   const target = {ref: where.effective_ref,
-    place: {...nowhere, provider: where.provider_type, cluster: where.cluster_name ?? '', isStoreUnnamed: !where.cluster_name, mount: where.kv_mount ?? ''}};
+    place: {...nowhere, provider: where.provider_type, cluster: where.cluster_name ?? '', mount: where.kv_mount ?? ''}};
   let post = poster();
   /** @type {PartState} */
   let state = 'open';

@@ -114,7 +114,7 @@ export function setTags(set, members) {
  */
 export async function sharedPlace({target_scope: scope, location: where}) {
   const environment = [await projectName(scope.project_id), scope.environment].filter(Boolean).join('/');
-  return visible(environment || where.cluster_name || 'the unnamed store');
+  return visible(environment || where.cluster_name || 'the default store');
 }
 
 /**

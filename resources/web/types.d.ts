@@ -396,9 +396,8 @@ interface RequestPreview extends Warned {
 /** Where a secret is. The server fills in any empty fields. */
 interface Place {
   provider: string;
+  /** If empty, the server chooses the store. */
   cluster: string;
-  /** Selects the unnamed store. Without this, an empty `cluster` lets the server choose the store. */
-  isStoreUnnamed?: boolean;
   mount: string;
   /** The AWS tags that an earlier request required of its secret. The form has no field for them. */
   tags?: Record<string, string>;

@@ -83,7 +83,7 @@ Result<void> AgentLifecycle::heartbeat(const domain::CallContext &call,
         MaybeAudited<bool> taken{.value = storage::agents::heartbeat(tx, call.actor.id, beat),
                                  .whyNone = AuditExemption::LastSeen};
         const auto stores = withoutHealth(beat.stores);
-        if (taken.value && !storage::store_links::check(tx, call.actor.id, stores).isSettled)
+        if (taken.value && !storage::store_links::isSettled(tx, call.actor.id, stores))
             taken.events = takeReportedStores(tx, call.actor.id, stores);
         return taken;
     });

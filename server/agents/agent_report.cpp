@@ -35,7 +35,6 @@ QJsonObject storeFrom(ObjectReader &outer, const JsonNode &node)
     const QString trouble = domain::failureReason(reader.text(u"trouble").value_or(QString()));
     QString mount =
         api::hasMounts(type) ? reader.text(u"default_mount").value_or(QString()) : QString();
-    const bool servesScope = reader.boolean(u"serves_scope").value_or(false);
     if (type.size() > maxTypeLength)
         reader.fault(reader.pointerTo(u"provider_type"), u"must be at most 64 characters"_s);
     if (const QString fault = cluster.isEmpty() ? QString() : domain::validateClusterName(cluster);
@@ -54,8 +53,6 @@ QJsonObject storeFrom(ObjectReader &outer, const JsonNode &node)
         if (!text.isEmpty())
             store.insert(name, text);
     }
-    if (servesScope)
-        store.insert(u"serves_scope"_s, true);
     return store;
 }
 

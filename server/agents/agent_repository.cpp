@@ -1,7 +1,6 @@
 #include "server/agents/agent_repository.h"
 
 #include "server/agents/store_health.h"
-#include "server/agents/store_naming.h"
 #include "server/platform/database/object_rows.h"
 
 namespace sb::storage {
@@ -18,9 +17,7 @@ const QString keyAlgorithm = u"x25519"_s;
 
 /// Selects agents, including the members of api::Agent that are computed rather than stored.
 const QString selectAgent = u"SELECT "_s + columnsOf<api::Agent>() + uR"(,
-           coalesce(stores, '[]'::jsonb) AS stores,
-           CASE WHEN linked_stores IS NULL AND scope_clusters IS NULL AND status <> 'revoked' AND coalesce(linked_at, last_seen_at) IS NOT NULL
-                THEN EXISTS (SELECT FROM store_rules r WHERE (r.provider_type = ANY (a.scope_providers)) IS NOT FALSE) END AS may_pass_rules
+           coalesce(stores, '[]'::jsonb) AS stores
     FROM (SELECT *, encode(sha256(public_key), 'hex') AS public_key_sha256,
                  (SELECT count(*) FROM sync_jobs j WHERE j.claimed_by = agents.id AND j.status = 'claimed') AS claimed_jobs
           FROM agents) a )"_s;
@@ -30,8 +27,6 @@ api::Agent agentFrom(const Row &row)
     auto agent = objectFrom<api::Agent>(row);
     readColumn(row, "stores"_L1, agent.stores);
     agent.statusText = domain::agentStatusText(agent);
-    if (row.flag("may_pass_rules"_L1))
-        agent.storeNote = QStringList{agent.storeNote, domain::anyNameNote()}.join(u' ').trimmed();
     return agent;
 }
 
@@ -214,7 +209,7 @@ std::optional<core::Timestamp> agents::rotateSecret(Transaction &tx, const QUuid
         SET secret_hash = new.hash,
             -- An unused enrollment token must not replace the new secret.
             enrolled_at = CASE WHEN a.enrollment_hash IS NOT NULL THEN coalesce(a.enrolled_at, now()) END,
-            former_secret_hash = CASE WHEN new.grace > 0 AND a.secret_hash <> :cleared THEN a.secret_hash END,
+            old_secret_hash = CASE WHEN new.grace > 0 AND a.secret_hash <> :cleared THEN a.secret_hash END,
             previous_secret_until = CASE WHEN new.grace > 0 AND a.secret_hash <> :cleared THEN now() + new.grace * interval '1 second' END
         FROM (VALUES (?::uuid, ?::bytea, ?::integer)) AS new (id, hash, grace)
         WHERE a.id = new.id AND a.secret_hash <> new.hash
@@ -228,11 +223,9 @@ AgentMatches agents::countMatching(Transaction &tx, const api::AccessRequest &re
 {
     static const QString countAgents = uR"(
         SELECT count(*) AS matching, count(*) FILTER (WHERE is_online) AS live
-        FROM sb_agents_of(?, ?, ?))"_s;
+        FROM sb_agents_of(?, ?))"_s;
 
-    const Row row =
-        tx.queryRow(countAgents, {request.storeId, request.targetProviderType, request.clusterName})
-            .value();
+    const Row row = tx.queryRow(countAgents, {request.storeId, request.targetProviderType}).value();
     return {.matching = static_cast<int>(row.integer("matching"_L1)),
             .live = static_cast<int>(row.integer("live"_L1))};
 }

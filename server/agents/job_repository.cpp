@@ -59,17 +59,16 @@ const QString isStoreOfJob = uR"(
          WHEN %name IS NULL THEN own.reported_name = '' OR own.of_type = 1
          ELSE own.store_id = sb_store_called(%type, %name) END)"_s;
 
-/// Whether agent `me` may run job `c`. The result is the same for all jobs in a lane. If a request
-/// can be linked to a store, its job waits for that link, because the request's rules are checked
-/// when the link is made. `required_ability` is a space-separated list.
+/// Whether agent `me` may run job `c`. The result is the same for all jobs in a lane.
+/// `required_ability` is a space-separated list.
 const QString isForMe = uR"(
     (c.scope_agent IS NULL OR c.scope_agent = me.id)
     AND (c.required_ability IS NULL OR jsonb_exists_all(:abilities, string_to_array(c.required_ability, ' ')))
     AND (c.write_version IS NULL OR jsonb_exists(:abilities, 'versions'))
     AND (NOT c.generates OR jsonb_exists(:abilities, 'generate'))
     AND (EXISTS (SELECT FROM own WHERE %store AND (own.paused IS NULL OR own.paused = 'patches' AND c.job_type <> 'patch'))
-         OR CASE WHEN c.store_id IS NULL AND (me.agent).linked_stores IS NULL AND (c.job_type = 'discover' OR %name IS NOT NULL)
-                 THEN sb_serves_unknown_store(me.agent, %type, %name) AND (c.job_type = 'discover' OR sb_store_called(%type, %name) IS NULL) END))"_s;
+         OR CASE WHEN c.store_id IS NULL AND c.job_type = 'discover' AND (me.agent).linked_stores IS NULL
+                 THEN sb_serves_unknown_store(me.agent, %type, %name) END))"_s;
 
 /// Whether job `other` changes the secret of job `c`.
 const QString isSameSecret = uR"(
@@ -110,11 +109,10 @@ const QString isReady = uR"(
 ///    pause or an exclusion can be limited to patches (`isForMe`).
 /// 5. The agent must have every ability that the job needs (`isForMe`).
 /// 6. A discovery without a store goes to an agent of the store that the job's type and name
-///    resolve to. If the job has no name, that is the agent's only store of the type, or its
-///    unnamed store (`isStoreOfJob`).
-/// 7. An agent that has never reported its stores may also get a job without a store, if
-///    sb_serves_unknown_store allows it. A request's job must then have a store name that doesn't
-///    resolve to any store yet. No other agent gets a request without a store (`isForMe`).
+///    resolve to. If the job has no name, that is the agent's only store of the type, or the one
+///    that the agent has no name for (`isStoreOfJob`).
+/// 7. An agent that has never reported its stores may also get a discovery without a store, if
+///    sb_serves_unknown_store allows it (`isForMe`).
 ///
 /// Which jobs can run now (`isReady`):
 /// 8. The time that the requester scheduled has come, and any delay after a store problem is over.
@@ -147,7 +145,7 @@ const QString claimPattern = uR"(
         WITH RECURSIVE me AS (
             SELECT a.id, a AS agent, coalesce(:stores::jsonb, a.stores) AS stores FROM agents a WHERE a.id = :agent AND a.status <> 'revoked'
         ), own AS MATERIALIZED (
-            SELECT s.store_id, s.provider_type, s.name, s.reported_name, told.report ->> 'paused' AS paused,
+            SELECT s.store_id, s.provider_type, s.reported_name, told.report ->> 'paused' AS paused,
                    count(*) OVER (PARTITION BY s.provider_type) AS of_type
             FROM me JOIN served_stores s ON s.agent_id = me.id
             CROSS JOIN LATERAL sb_report_of(me.stores, s.provider_type, s.reported_name) AS told (report)
@@ -208,8 +206,7 @@ const QString claimPattern = uR"(
             WHERE w.request_id = claimed.request_id AND w.encrypted_value IS NOT NULL
               AND w.expires_at < claimed.values_needed_until
         )
-        SELECT %job, (SELECT CASE WHEN own.reported_name <> '' OR own.name <> '' OR (me.agent).linked_stores IS NOT NULL THEN own.reported_name END
-                      FROM me, own, claimed c WHERE %store ORDER BY own.reported_name LIMIT 1) AS agents_name
+        SELECT %job, (SELECT min(own.reported_name) FROM own, claimed c WHERE %store) AS agents_name
         FROM claimed j)"_s;
 
 /// Whether a delete removed, or may have removed, the secret of job `j` after the job's request was
@@ -355,8 +352,7 @@ std::optional<api::Job> jobs::claim(Transaction &tx, const Claimer &claimer)
                                                {"claim", claimer.newClaimId},
                                                {"lease_seconds", claimer.leaseSeconds}});
     auto job = objectFrom<api::Job>(row);
-    // Replace the store name in the payload with the agent's own name for that store. If the agent
-    // doesn't report its stores and has no name for this one, it gets the name that the user typed.
+    // Replace the store name in the payload with the agent's own name for that store.
     if (const auto name = row ? row->optionalText("agents_name"_L1) : std::nullopt) {
         job->payload.remove("cluster_name"_L1);
         if (!name->isEmpty())
@@ -369,12 +365,13 @@ QSet<QUuid> jobs::agentsToWake(Transaction &tx)
 {
     // Any agent may take a discovery that has no store, so we wake all agents for it, but only for
     // ten seconds after it becomes available. Otherwise, a discovery that no agent takes would wake
-    // them after every commit.
+    // them after every commit. A store without agents may get one that doesn't report its stores.
     static const QString listAgents = expanded(uR"(
         WITH RECURSIVE %firsts
         SELECT DISTINCT unnest(
             CASE WHEN c.scope_agent IS NOT NULL THEN ARRAY[c.scope_agent]
-                 WHEN c.store_id IS NOT NULL THEN ARRAY(SELECT agent_id FROM store_agents WHERE store_id = c.store_id)
+                 WHEN c.store_id IS NOT NULL THEN coalesce((SELECT array_agg(agent_id) FROM store_agents WHERE store_id = c.store_id),
+                                                           ARRAY(SELECT id FROM agents WHERE linked_stores IS NULL))
                  ELSE ARRAY(SELECT agent_id FROM store_agents WHERE store_id = (SELECT sb_store_called(%type, %name))
                             UNION ALL
                             SELECT id FROM agents WHERE linked_stores IS NULL)

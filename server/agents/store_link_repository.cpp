@@ -10,12 +10,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The approved requests `r` that have no store and that agent `a` might serve. Their types are
-/// used as the agent's store types if neither its scope nor a report specifies any.
-const QString requestsForAgent = uR"(
-    access_requests r WHERE a.linked_stores IS NULL AND a.scope_providers IS NULL AND r.store_id IS NULL AND r.status = 'approved'
-                        AND (r.cluster_name IS NULL OR r.cluster_name = ANY (a.scope_clusters)))"_s;
-
 std::optional<QString> storesText(const std::optional<QJsonArray> &stores)
 {
     return stores ? std::optional(jsonText(*stores)) : std::nullopt;
@@ -26,44 +20,59 @@ QJsonArray arrayIn(const Row &row, QLatin1StringView column)
     return QJsonDocument::fromJson(row.text(column).toUtf8()).array();
 }
 
+api::Store saveStore(Transaction &tx, const QString &providerType, const QString &name,
+                     bool autoDiscover, bool awaitsAgent)
+{
+    // `adopted`: skips a store that already exists, because it still has its secrets.
+    static const QString addRow = uR"(
+        WITH added AS (
+            INSERT INTO stores AS s (id, provider_type, name, auto_discover, awaits_agent, created_at) VALUES (:id, ?, ?, ?, ?, clock_timestamp())
+            ON CONFLICT (provider_type, name) DO UPDATE
+            SET is_forgotten = false, auto_discover = excluded.auto_discover, awaits_agent = excluded.awaits_agent, created_at = excluded.created_at
+            RETURNING s.*),
+        aliased AS (
+            INSERT INTO store_aliases (provider_type, name, store_id) SELECT provider_type, '', id FROM added WHERE name = 'default'
+            ON CONFLICT DO NOTHING),
+        adopted AS (
+            UPDATE secrets s SET store_id = added.id FROM added
+            WHERE added.id = :id AND s.store_id IS NULL AND s.provider_type = added.provider_type AND s.cluster_name = added.name)
+        SELECT )"_s + columnsOf<api::Store>() +
+                                  u" FROM added"_s;
+
+    return objectFrom<api::Store>(
+        tx.queryRow(addRow,
+                    {{"id", QUuid::createUuid()}, providerType, name, autoDiscover, awaitsAgent})
+            .value());
+}
+
 } // namespace
 
-LinkState store_links::check(Transaction &tx, const QUuid &agentId,
-                             const std::optional<QJsonArray> &stores)
+bool store_links::isSettled(Transaction &tx, const QUuid &agentId,
+                            const std::optional<QJsonArray> &stores)
 {
-    static const QString findState = uR"(
-        SELECT a.id IS NOT NULL AS has_same_report, a.linked_stores IS NOT NULL OR a.scope_providers IS NOT NULL AS has_known_types,
-               (SELECT true FROM access_requests WHERE store_id IS NULL AND status = 'approved' ORDER BY created_at LIMIT 1) AS has_unplaced
-        FROM (SELECT) AS one LEFT JOIN agents a
-            ON a.id = ? AND a.linked_at IS NOT NULL AND coalesce(?::jsonb, a.linked_stores) IS NOT DISTINCT FROM a.linked_stores)"_s;
-    // Only agents whose store types are unknown need this query. It is a separate statement so that
-    // it costs other agents nothing.
-    static const QString findChanges = uR"(
+    // An agent whose store types are unknown may serve any store that was added since it was
+    // linked.
+    static const QString findSettled = uR"(
         SELECT FROM agents a
-        WHERE a.id = ? AND (EXISTS (SELECT FROM stores WHERE created_at > a.linked_at) OR EXISTS (SELECT FROM %1)))"_s
-                                           .arg(requestsForAgent);
+        WHERE a.id = ? AND a.linked_at IS NOT NULL AND coalesce(?::jsonb, a.linked_stores) IS NOT DISTINCT FROM a.linked_stores
+          AND CASE WHEN a.linked_stores IS NULL AND a.scope_providers IS NULL
+                   THEN NOT EXISTS (SELECT FROM stores WHERE created_at > a.linked_at) ELSE true END)"_s;
 
-    const Row row = tx.queryRow(findState, {agentId, storesText(stores)}).value();
-    return {.isSettled = row.flag("has_same_report"_L1) &&
-                         (row.flag("has_known_types"_L1) || !tx.queryRow(findChanges, {agentId})),
-            .hasRequestWithoutStore = row.flag("has_unplaced"_L1)};
+    return tx.queryRow(findSettled, {agentId, storesText(stores)}).has_value();
 }
 
 std::optional<LinkedAgent> store_links::lockAgent(Transaction &tx, const QUuid &agentId)
 {
     static const QString lockRow = uR"(
         SELECT to_jsonb(a.scope_providers) AS providers, to_jsonb(a.scope_clusters) AS clusters, a.linked_stores,
-               to_jsonb(a.types_needing_name) AS types_needing_name,
-               to_jsonb(ARRAY(SELECT DISTINCT r.target_provider_type FROM )"_s +
-                                   requestsForAgent + uR"()) AS waiting_types
+               to_jsonb(a.types_needing_name) AS types_needing_name
         FROM agents a WHERE a.id = ? AND a.status <> 'revoked' FOR NO KEY UPDATE)"_s;
 
     const auto row = tx.queryRow(lockRow, {agentId});
     if (!row)
         return std::nullopt;
     lockNames(tx);
-    LinkedAgent agent{.typesNeedingName = row->textList("types_needing_name"_L1),
-                      .waitingTypes = row->textList("waiting_types"_L1)};
+    LinkedAgent agent{.typesNeedingName = row->textList("types_needing_name"_L1)};
     readColumn(*row, "providers"_L1, agent.scope.providers);
     readColumn(*row, "clusters"_L1, agent.scope.clusters);
     if (!row->isNull("linked_stores"_L1))
@@ -90,11 +99,13 @@ void store_links::holdNames(Transaction &tx)
 std::vector<domain::KnownStore> store_links::listKnown(Transaction &tx, const QUuid &agentId)
 {
     static const QString listStores = uR"(
-        SELECT s.id, s.provider_type, s.name, s.is_forgotten, to_jsonb(ARRAY(SELECT name FROM store_aliases WHERE store_id = s.id)) AS aliases,
+        SELECT s.id, s.provider_type, s.name, s.is_forgotten, s.awaits_agent,
+               to_jsonb(ARRAY(SELECT name FROM store_aliases WHERE store_id = s.id)) AS aliases,
                EXISTS (SELECT FROM served_stores o WHERE o.store_id = s.id AND jsonb_exists(o.report, 'cluster_name')) AS is_reported_by_name,
                (SELECT jsonb_agg(jsonb_build_object('id', a.id, 'reported', l.reported_name, 'name', l.meant_name,
                                                     'is_serving', l.is_current AND a.status <> 'revoked'))
-                FROM store_agents l JOIN agents a ON a.id = l.agent_id WHERE l.store_id = s.id AND (s.name = '' OR l.agent_id = ?)) AS servers
+                FROM store_agents l JOIN agents a ON a.id = l.agent_id
+                WHERE l.store_id = s.id AND (sb_is_default_store(s.name) OR l.agent_id = ?)) AS servers
         FROM stores s)"_s;
 
     std::vector<domain::KnownStore> known;
@@ -104,6 +115,7 @@ std::vector<domain::KnownStore> store_links::listKnown(Transaction &tx, const QU
                          .name = row.text("name"_L1),
                          .aliases = row.textList("aliases"_L1),
                          .isForgotten = row.flag("is_forgotten"_L1),
+                         .awaitsAgent = row.flag("awaits_agent"_L1),
                          .isReportedByName = row.flag("is_reported_by_name"_L1)});
         for (const QJsonValue one : arrayIn(row, "servers"_L1))
             known.back().servers.push_back({.agentId = QUuid::fromString(one["id"_L1].toString()),
@@ -117,41 +129,26 @@ std::vector<domain::KnownStore> store_links::listKnown(Transaction &tx, const QU
 api::Store store_links::addStore(Transaction &tx, const QString &providerType, const QString &name,
                                  bool autoDiscover)
 {
-    // `unnamed`: an open request for the unnamed store may carry the new store's name. We clear
-    // that name so that voters don't expect the request to go to the new store.
-    // `adopted`: skips a forgotten store that is being restored, because it still has its secrets.
-    static const QString addRow = uR"(
-        WITH added AS (
-            INSERT INTO stores AS s (id, provider_type, name, auto_discover, created_at) VALUES (:id, ?, ?, ?, clock_timestamp())
-            ON CONFLICT (provider_type, name) DO UPDATE
-            SET is_forgotten = false, auto_discover = excluded.auto_discover, created_at = excluded.created_at
-            RETURNING s.*),
-        unnamed AS (
-            UPDATE access_requests r SET cluster_name = NULL FROM added
-            WHERE r.status IN ('pending', 'approved') AND r.target_provider_type = added.provider_type AND r.cluster_name = added.name
-              AND r.store_id IN (SELECT id FROM stores WHERE name = '') AND r.order_text = ''),
-        adopted AS (
-            UPDATE secrets s SET store_id = added.id FROM added
-            WHERE added.id = :id AND added.name <> '' AND s.store_id IS NULL AND s.provider_type = added.provider_type AND s.cluster_name = added.name)
-        SELECT )"_s + columnsOf<api::Store>() +
-                                  u" FROM added"_s;
+    return saveStore(tx, providerType, name, autoDiscover, false);
+}
 
-    return objectFrom<api::Store>(
-        tx.queryRow(addRow, {{"id", QUuid::createUuid()}, providerType, name, autoDiscover})
-            .value());
+QUuid store_links::addAwaitingStore(Transaction &tx, const QString &providerType,
+                                    const QString &name)
+{
+    return saveStore(tx, providerType, name, false, true).id;
 }
 
 void store_links::save(Transaction &tx, const QUuid &agentId,
                        const std::optional<QJsonArray> &stores, const domain::StoreLinks &links)
 {
     static const QString saveLinks = uR"(
-        WITH wanted AS (SELECT * FROM jsonb_to_recordset(?::jsonb) AS w (id uuid, reported text, meant text, takes_scope boolean)),
+        WITH wanted AS (SELECT * FROM jsonb_to_recordset(?::jsonb) AS w (id uuid, reported text, meant text)),
         ended AS (UPDATE store_agents SET is_current = false WHERE agent_id = :agent AND is_current AND store_id NOT IN (SELECT id FROM wanted)),
         linked AS (
-            INSERT INTO store_agents (agent_id, store_id, reported_name, meant_name, takes_scope)
-            SELECT :agent, id, reported, meant, takes_scope FROM wanted
+            INSERT INTO store_agents (agent_id, store_id, reported_name, meant_name)
+            SELECT :agent, id, reported, meant FROM wanted
             ON CONFLICT (agent_id, store_id) DO UPDATE
-            SET reported_name = excluded.reported_name, meant_name = excluded.meant_name, takes_scope = excluded.takes_scope, is_current = true)
+            SET reported_name = excluded.reported_name, meant_name = excluded.meant_name, is_current = true)
         UPDATE agents SET linked_stores = ?::jsonb, linked_at = CASE WHEN ? THEN clock_timestamp() END, store_note = ?,
                           types_needing_name = ARRAY(SELECT jsonb_array_elements_text(?::jsonb))
         WHERE id = :agent)"_s;
@@ -160,8 +157,7 @@ void store_links::save(Transaction &tx, const QUuid &agentId,
     for (const domain::StoreLink &link : links.links)
         rows.append(QJsonObject{{u"id"_s, link.storeId.value().toString(QUuid::WithoutBraces)},
                                 {u"reported"_s, link.reported.name},
-                                {u"meant"_s, link.effectiveName},
-                                {u"takes_scope"_s, link.reported.takesScope}});
+                                {u"meant"_s, link.effectiveName}});
     tx.execute(saveLinks, {jsonText(rows),
                            {"agent", agentId},
                            storesText(stores),
@@ -174,7 +170,7 @@ std::vector<ServedStore> store_links::listServed(Transaction &tx, const QUuid &a
                                                  const QString &providerType)
 {
     static const QString listStores = uR"(
-        SELECT store_id, name, reported_name, takes_scope, report ->> 'default_mount' AS default_mount FROM served_stores
+        SELECT store_id, name, reported_name, report ->> 'default_mount' AS default_mount FROM served_stores
         WHERE agent_id = ? AND provider_type = ?)"_s;
 
     std::vector<ServedStore> served;
@@ -184,7 +180,6 @@ std::vector<ServedStore> store_links::listServed(Transaction &tx, const QUuid &a
         served.push_back({.storeId = row.uuid("store_id"_L1),
                           .name = row.text("name"_L1),
                           .reportedName = row.text("reported_name"_L1),
-                          .takesScope = row.flag("takes_scope"_L1),
                           .defaultMount = row.text("default_mount"_L1)});
     return served;
 }
@@ -248,12 +243,9 @@ std::optional<QUuid> store_links::findHolder(Transaction &tx, const QString &pro
                                              const QString &name)
 {
     static const QString findStore = uR"(
-        SELECT coalesce((SELECT store_id FROM store_names WHERE provider_type = :provider AND name = :name),
-                        sb_store_called(:provider, :name)) AS id)"_s;
+        SELECT (SELECT store_id FROM store_names WHERE provider_type = ? AND name = ?) AS id)"_s;
 
-    return tx.queryRow(findStore, {{"provider", providerType}, {"name", name}})
-        .value()
-        .optionalUuid("id"_L1);
+    return tx.queryRow(findStore, {providerType, name}).value().optionalUuid("id"_L1);
 }
 
 QStringList store_links::kindsOfRules(Transaction &tx, const QString &providerType,

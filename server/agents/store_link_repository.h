@@ -17,9 +17,7 @@ struct LinkedAgent
     QStringList typesNeedingName = {};
     /// The `stores` that the agent last reported. Unset if it has never sent any.
     std::optional<QJsonArray> stores = {};
-    /// The store types of approved requests that have no store yet and that this agent might serve.
-    /// Only filled in if the agent's types aren't known from its scope or from a report.
-    QStringList waitingTypes = {};
+};
 };
 
 /// A store that an agent serves now.
@@ -28,7 +26,6 @@ struct ServedStore
     QUuid storeId = {};
     QString name = {};
     QString reportedName = {};
-    bool takesScope = false;
     /// The default mount as reported by the agent. May be empty.
     QString defaultMount = {};
 };
@@ -51,20 +48,13 @@ struct AliasUser
     bool mustBeReplaced = false;
 };
 
-struct LinkState
-{
-    /// Applying the agent's report wouldn't change any of its links to stores.
-    bool isSettled = false;
-    /// At least one approved request has no store yet. It needn't be a request for this agent.
-    bool hasRequestWithoutStore = false;
-};
-
 namespace store_links {
 
-/// Compares `stores` with the agent's last report. The entries must not contain `trouble` or
-/// `paused`, so pass them through `services::withoutHealth` first.
-[[nodiscard]] LinkState check(Transaction &tx, const QUuid &agentId,
-                              const std::optional<QJsonArray> &stores);
+/// Returns true if applying the agent's report wouldn't change any of its links to stores. The
+/// entries must not contain `trouble` or `paused`, so pass them through `services::withoutHealth`
+/// first.
+[[nodiscard]] bool isSettled(Transaction &tx, const QUuid &agentId,
+                             const std::optional<QJsonArray> &stores);
 /// Locks the agent's row, and then calls `lockNames`. Returns nullopt if the agent is revoked or
 /// unknown.
 [[nodiscard]] std::optional<LinkedAgent> lockAgent(Transaction &tx, const QUuid &agentId);
@@ -76,10 +66,14 @@ void lockNames(Transaction &tx);
 /// each other.
 void holdNames(Transaction &tx);
 [[nodiscard]] std::vector<domain::KnownStore> listKnown(Transaction &tx, const QUuid &agentId);
-/// Adds a store, or restores a forgotten one. A new store adopts the secrets that match its type
-/// and name but have no store yet.
+/// Adds a store for its first agent, or puts one into use that was forgotten or awaited an agent. A
+/// new store adopts the secrets that match its type and name but have no store yet.
 [[nodiscard]] api::Store addStore(Transaction &tx, const QString &providerType, const QString &name,
                                   bool autoDiscover);
+/// Adds a store for a request, before any agent serves it, and returns its ID. The caller must have
+/// called `holdNames`, and found that no store has the name.
+[[nodiscard]] QUuid addAwaitingStore(Transaction &tx, const QString &providerType,
+                                     const QString &name);
 /// Saves the agent's report and links. Each link must have a `storeId`. The agent's links to other
 /// stores stay in the table, marked as ended.
 void save(Transaction &tx, const QUuid &agentId, const std::optional<QJsonArray> &stores,
@@ -97,8 +91,7 @@ void dropAlias(Transaction &tx, const QUuid &storeId, const QString &alias);
 /// or because its scope refers to the store by that name.
 [[nodiscard]] std::optional<AliasUser> findAgentUsing(Transaction &tx, const QUuid &storeId,
                                                       const QString &name);
-/// Returns the store that has `name` as its name or alias, even if it is forgotten. Falls back to
-/// the store that the name resolves to (sb_store_called).
+/// Returns the store that has `name` as its name or alias, even if it is forgotten.
 [[nodiscard]] std::optional<QUuid> findHolder(Transaction &tx, const QString &providerType,
                                               const QString &name);
 /// Returns the kinds of rules, such as `policy` and `grant`, that use any of the names.

@@ -1,6 +1,7 @@
 #include "server/agents/store_links.h"
 
 #include "server/agents/store_naming.h"
+#include "shared/api/location.h"
 #include "shared/api/provider_types.h"
 
 #include <algorithm>
@@ -11,13 +12,24 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+QString nameOrDefault(const QString &name)
+{
+    return name.isEmpty() ? QString(api::defaultStore) : name;
+}
+
+/// An empty name means the store with the empty alias or, failing that, the store `default`.
 const KnownStore *storeWithName(const std::vector<KnownStore> &known, const QString &type,
                                 const QString &name)
 {
     const auto found = std::ranges::find_if(known, [&](const KnownStore &store) {
         return store.providerType == type && (store.name == name || store.aliases.contains(name));
     });
-    return found == known.end() ? nullptr : &*found;
+    if (found != known.end())
+        return &*found;
+    const auto named = std::ranges::find_if(known, [&](const KnownStore &store) {
+        return store.providerType == type && store.name == nameOrDefault(name);
+    });
+    return named == known.end() ? nullptr : &*named;
 }
 
 const StoreServer *serverOf(const KnownStore &store, const QUuid &agentId)
@@ -28,29 +40,23 @@ const StoreServer *serverOf(const KnownStore &store, const QUuid &agentId)
 
 bool isNameInScope(const AgentScope &scope, const QString &name)
 {
-    return !scope.clusters || scope.clusters->contains(name);
+    return !scope.clusters || scope.clusters->contains(nameOrDefault(name));
 }
 
-/// Returns the unnamed store that may be given the name in `link`, or null. That store must be the
-/// only one of its type, and the agent must have served it. All of the store's other agents must
-/// still serve it, either under that name or without a name.
-const KnownStore *storeToName(const StoreLink &link, const std::vector<KnownStore> &known,
-                              const QUuid &agentId)
+/// Returns the store `default` if it's the only one of its type, and the agent only serves it
+/// because the server had to guess the agent's stores. The agent's first name for a store then
+/// means this one.
+const KnownStore *guessedStore(const ReportingAgent &agent, const QString &type,
+                               const std::vector<KnownStore> &known)
 {
-    const QString &type = link.reported.providerType;
     const auto isOfType = [&](const KnownStore &store) {
-        return store.providerType == type && !store.isForgotten;
+        return store.providerType == type && store.isInUse();
     };
-    const auto only = std::ranges::find_if(known, isOfType);
-    if (std::ranges::count_if(known, isOfType) != 1 || !only->name.isEmpty() ||
-        !serverOf(*only, agentId))
+    if (agent.hasSentStores || std::ranges::count_if(known, isOfType) != 1)
         return nullptr;
-    const auto mayAgree = [&](const StoreServer &one) {
-        return one.agentId == agentId ||
-               (one.isServing &&
-                (one.effectiveName.isEmpty() || one.effectiveName == link.effectiveName));
-    };
-    return std::ranges::all_of(only->servers, mayAgree) ? &*only : nullptr;
+    const KnownStore &only = *std::ranges::find_if(known, isOfType);
+    const StoreServer *own = serverOf(only, agent.id);
+    return own && own->effectiveName.isEmpty() && api::isDefaultStore(only.name) ? &only : nullptr;
 }
 
 /// A store that the agent reports, and the known store that it resolves to. `store` is null if the
@@ -72,11 +78,8 @@ WantedLink wantedLinkOf(const ReportingAgent &agent, const ReportedStore &report
                    .effectiveName = isNamedByScope ? names->first() : reported.name};
     const KnownStore *store = storeWithName(known, reported.providerType, link.effectiveName);
     if (!store && isOnlyOne && isNameInScope(agent.scope, link.effectiveName)) {
-        store = storeToName(link, known, agent.id);
-        link.namesStore =
-            store && std::ranges::all_of(store->servers, [&](const StoreServer &one) {
-                return one.agentId == agent.id || one.effectiveName == link.effectiveName;
-            });
+        store = guessedStore(agent, reported.providerType, known);
+        link.namesStore = store && store->servers.size() == 1;
     }
     // If no store has the reported name, use the store that the agent has previously served under
     // that name.
@@ -116,14 +119,27 @@ QStringList storesLeftOut(const ReportingAgent &agent, const QString &type,
 {
     QStringList names;
     for (const KnownStore &store : known) {
-        // Until an agent sends `stores`, its link to the unnamed store is only a guess, so its
+        // Until an agent sends `stores`, its link to the store `default` is only a guess, so its
         // first report is allowed to omit that store.
-        const bool isCertain = agent.hasSentStores || (agent.sendsStores && !store.name.isEmpty());
+        const bool isCertain =
+            agent.hasSentStores || (agent.sendsStores && !api::isDefaultStore(store.name));
         if (isCertain && store.providerType == type && serverOf(store, agent.id) &&
             !std::ranges::contains(wanted, &store, &WantedLink::store))
             names.append(store.name);
     }
     return names;
+}
+
+/// Returns the name of a store of this type that the agent doesn't report, or an empty string. An
+/// agent that wasn't created for specific names might really be connected to that store.
+QString unreportedStore(const QString &type, const std::vector<WantedLink> &wanted,
+                        const std::vector<KnownStore> &known)
+{
+    const auto found = std::ranges::find_if(known, [&](const KnownStore &store) {
+        return store.providerType == type && store.isInUse() &&
+               !std::ranges::contains(wanted, &store, &WantedLink::store);
+    });
+    return found == known.end() ? QString() : found->name;
 }
 
 /// Returns the reason why the agent can't be linked to the store, or an empty string if it can.
@@ -132,12 +148,11 @@ QString linkRefusalOf(const ReportingAgent &agent, const WantedLink &one,
 {
     const QString &type = one.link.reported.providerType;
     const QString &name = one.link.reported.name;
-    const bool isNamedByScope = name.isEmpty() && !one.link.effectiveName.isEmpty();
-    if (isNamedByScope && (agent.typesNeedingName.contains(type) ||
-                           (one.store && !one.own && one.store->isReportedByName)))
+    if (one.link.isNamedByScope() && (agent.typesNeedingName.contains(type) ||
+                                      (one.store && !one.own && one.store->isReportedByName)))
         return wrongNameNote(type, name, {one.link.effectiveName});
     const QStringList had = storesLeftOut(agent, type, wanted, known);
-    // Under an earlier server version, an agent may have moved from the unnamed store to a named
+    // Under an earlier server version, an agent may have moved from the store `default` to a named
     // one. If it then stops reporting the name, it must not get its former store back, because the
     // former store's rules would then be applied to the named store.
     const bool goesBack = name.isEmpty() && agent.typesNeedingName.contains(type) && one.own &&
@@ -150,19 +165,30 @@ QString linkRefusalOf(const ReportingAgent &agent, const WantedLink &one,
         return wrongNameNote(type, name, had);
     if (!isNameInScope(agent.scope, one.link.effectiveName))
         return wrongNameNote(type, name, *agent.scope.clusters);
-    if (one.store && one.store->name != one.link.effectiveName)
+    if (one.store && one.store->name != one.link.storeName())
         return foreignAliasNote(type, one.link.effectiveName, one.store->name);
-    return {};
+    const QString other = agent.scope.clusters ? QString() : unreportedStore(type, wanted, known);
+    return other.isEmpty() ? QString() : secondStoreNote(type, one.link.storeName(), other);
 }
 
 bool isSameStore(const StoreLink &one, const StoreLink &other)
 {
     return one.storeId ? one.storeId == other.storeId
                        : one.reported.providerType == other.reported.providerType &&
-                             one.effectiveName == other.effectiveName;
+                             one.storeName() == other.storeName();
 }
 
 } // namespace
+
+QString StoreLink::storeName() const
+{
+    return nameOrDefault(effectiveName);
+}
+
+bool StoreLink::isNamedByScope() const
+{
+    return reported.name.isEmpty() && storeName() != api::defaultStore;
+}
 
 std::vector<ReportedStore> reportedStoresFrom(const QJsonArray &stores)
 {
@@ -171,20 +197,18 @@ std::vector<ReportedStore> reportedStoresFrom(const QJsonArray &stores)
         const QString type = store["provider_type"_L1].toString();
         const QString name = store["cluster_name"_L1].toString();
         if (api::providerTypeNames().contains(type))
-            reported.push_back({.providerType = type,
-                                .name = name,
-                                .takesScope = name.isEmpty() || store["serves_scope"_L1].toBool()});
+            reported.push_back({.providerType = type, .name = name});
     }
     return reported;
 }
 
 std::vector<ReportedStore> impliedStores(const QUuid &agentId, const AgentScope &scope,
                                          const std::vector<KnownStore> &known,
-                                         const QStringList &workedTypes,
                                          const std::optional<ReportedStore> &listed)
 {
-    QStringList types = scope.providers.value_or(api::providerTypeNames()) + workedTypes;
-    types.removeDuplicates();
+    QStringList types = scope.providers.value_or(api::providerTypeNames());
+    if (listed && !types.contains(listed->providerType))
+        types.append(listed->providerType);
     std::vector<ReportedStore> implied;
     for (const QString &type : types) {
         QStringList names;
@@ -194,10 +218,10 @@ std::vector<ReportedStore> impliedStores(const QUuid &agentId, const AgentScope 
                 !own->effectiveName.isEmpty())
                 names.append(own->effectiveName);
         }
-        const bool isCertain = !names.isEmpty() || workedTypes.contains(type) ||
-                               (scope.providers && api::providerTypeNames().contains(type));
         if (listed && listed->providerType == type && !names.contains(listed->name))
             names.append(listed->name);
+        const bool isCertain =
+            !names.isEmpty() || (scope.providers && api::providerTypeNames().contains(type));
         for (const QString &name :
              scope.clusters.value_or(names.isEmpty() ? QStringList{u""_s} : names))
             implied.push_back({.providerType = type, .name = name, .mayBeNew = isCertain});
@@ -237,7 +261,7 @@ StoreLinks linkStores(ReportingAgent agent, const std::vector<ReportedStore> &re
             result.isSettled = false;
             continue;
         }
-        if (store.name.isEmpty() && !one.link.effectiveName.isEmpty()) {
+        if (one.link.isNamedByScope()) {
             advice = missingNameNote(store.providerType, one.link.effectiveName);
         } else if (one.store && !one.link.namesStore &&
                    !storeWithName(known, store.providerType, store.name)) {

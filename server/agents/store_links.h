@@ -3,7 +3,8 @@
 // An agent keeps the stores that it has served. It gets an additional store only under a name that
 // its scope allows, and only while it still reports every store of that type that it has ever
 // served. Otherwise, the agent's machine might be connected to a different store than the one whose
-// rules are applied.
+// rules are applied. For the same reason, an agent whose scope has no names must report every store
+// of the type that exists.
 #pragma once
 
 #include "server/agents/agent_targeting.h"
@@ -19,11 +20,8 @@ namespace sb::domain {
 struct ReportedStore
 {
     QString providerType = {};
-    /// Empty for a store without a name.
+    /// Empty if the agent has no name for the store.
     QString name = {};
-    /// If the agent's scope contains a name that no store has, requests for that name go to this
-    /// store.
-    bool takesScope = false;
     /// False if the server is only guessing that the agent has a store of this type. A guess never
     /// creates a store.
     bool mayBeNew = true;
@@ -49,11 +47,15 @@ struct KnownStore
     QString name = {};
     QStringList aliases = {};
     bool isForgotten = false;
+    /// A request has added the store, and no agent has served it yet.
+    bool awaitsAgent = false;
     /// An agent serves the store now, and reports a name for the store.
     bool isReportedByName = false;
-    /// For an unnamed store, all of its current and former agents. For a named store, at most the
-    /// agent whose report is being processed.
+    /// For the store `default`, all of its current and former agents. For any other store, at most
+    /// the agent whose report is being processed.
     std::vector<StoreServer> servers = {};
+
+    [[nodiscard]] bool isInUse() const { return !isForgotten && !awaitsAgent; }
 };
 
 struct ReportingAgent
@@ -75,9 +77,15 @@ struct StoreLink
     QString effectiveName = {};
     /// Unset for a new store.
     std::optional<QUuid> storeId = {};
-    /// The store is unnamed and will be given `effectiveName`, because all of its agents now agree
-    /// on that name.
+    /// The store will be renamed to `effectiveName`. It was only called `default` because the
+    /// server had to guess the stores of its only agent.
     bool namesStore = false;
+
+    /// The name that the link asks for, which is `default` if the agent has none.
+    [[nodiscard]] QString storeName() const;
+    /// The agent reports no name, and only its scope makes the store something other than
+    /// `default`.
+    [[nodiscard]] bool isNamedByScope() const;
 };
 
 struct StoreLinks
@@ -96,11 +104,11 @@ struct StoreLinks
 
 /// Guesses the stores of an agent that doesn't send `stores`. For each type, uses the first of
 /// these that exists: the stores named in the agent's scope, the stores that it serves or has just
-/// listed, or the unnamed store. `listed` is the store of a listing that has just arrived.
-/// `workedTypes` are the types that the agent has just listed or is about to get a job for.
-[[nodiscard]] std::vector<ReportedStore>
-impliedStores(const QUuid &agentId, const AgentScope &scope, const std::vector<KnownStore> &known,
-              const QStringList &workedTypes, const std::optional<ReportedStore> &listed);
+/// listed, or the store `default`. `listed` is the store of a listing that has just arrived.
+[[nodiscard]] std::vector<ReportedStore> impliedStores(const QUuid &agentId,
+                                                       const AgentScope &scope,
+                                                       const std::vector<KnownStore> &known,
+                                                       const std::optional<ReportedStore> &listed);
 
 [[nodiscard]] StoreLinks linkStores(ReportingAgent agent,
                                     const std::vector<ReportedStore> &reported,

@@ -38,22 +38,25 @@ QString nameNoteOf(const NamingFacts &facts)
     return sentences.join(u' ');
 }
 
-QString anyNameNote()
-{
-    return u"It reports no stores and accepts requests for any store name, so a misspelt name "
-           u"would bypass store-specific rules. Upgrade the agent, or recreate it with --store."_s;
-}
-
 QString wrongNameNote(const QString &type, const QString &name, const QStringList &expected)
 {
     QStringList stores;
     for (const QString &one : expected)
-        stores.append(u"the store "_s + calledText(one));
+        stores.append(u"the store "_s + core::quoted(one));
     return u"It receives no jobs for its %1 store %2 because it is assigned to %3. Check its "
            u"identity file and SB_CLUSTER_NAME. To rename a store, run “sbctl store rename”. To "
            u"serve another store, create an agent with --store."_s.arg(
                type, calledText(name),
                stores.isEmpty() ? u"no store"_s : core::enumeration(stores));
+}
+
+QString secondStoreNote(const QString &type, const QString &name, const QString &other)
+{
+    return u"It receives no jobs for its %1 store %2 because it was not created for that store, "
+           u"and "
+           u"might be connected to the store %3. If it is, set its SB_CLUSTER_NAME to %3. "
+           u"Otherwise, "
+           u"create an agent with --store."_s.arg(type, core::quoted(name), core::quoted(other));
 }
 
 QString foreignAliasNote(const QString &type, const QString &name, const QString &store)
@@ -64,21 +67,21 @@ QString foreignAliasNote(const QString &type, const QString &name, const QString
            u"drop-alias”."_s.arg(type,
                                  name.isEmpty() ? u"a store without a name"_s
                                                 : u"the name "_s + core::quoted(name),
-                                 calledText(store));
+                                 core::quoted(store));
 }
 
 QString displacedNameNote(const QString &type, const QString &name, const QString &store)
 {
     return u"It receives no jobs for its %1 store %2 because that is the former name of another of "
            u"its stores (now the store %3). Give each store a unique name, or run “sbctl store "
-           u"drop-alias”."_s.arg(type, calledText(name), calledText(store));
+           u"drop-alias”."_s.arg(type, calledText(name), core::quoted(store));
 }
 
 QString unknownNameNote(const QString &type, const QString &name, const QString &store)
 {
     return u"It reports the name %2 but receives jobs for the %1 store %3. Check that it connects "
            u"to that store, then correct its SB_CLUSTER_NAME or run “sbctl store rename”."_s.arg(
-               type, core::quoted(name), calledText(store));
+               type, core::quoted(name), core::quoted(store));
 }
 
 QString missingNameNote(const QString &type, const QString &store)

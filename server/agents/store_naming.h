@@ -12,17 +12,13 @@ struct NamingFacts
     /// The store has no agents, and another store of its type may be the same store under a new
     /// name.
     bool mayHaveSuccessor = false;
-    /// For an unnamed store, the store names that policies or targets for its type refer to but
+    /// For the store `default`, the store names that policies or targets for its type refer to but
     /// that don't exist. Empty for other stores.
     QStringList unknownNames = {};
 };
 
 /// Returns a note about problems with the store's name, or an empty string if there are none.
 [[nodiscard]] QString nameNoteOf(const NamingFacts &facts);
-
-/// Returns the note for an agent that accepts jobs for any store name, even though some rules refer
-/// to specific stores.
-[[nodiscard]] QString anyNameNote();
 
 // The following functions return the note for an agent that reports a store of `type` as `name`.
 // `store` is that store's current name on the server.
@@ -31,6 +27,9 @@ struct NamingFacts
 /// `expected`.
 [[nodiscard]] QString wrongNameNote(const QString &type, const QString &name,
                                     const QStringList &expected);
+/// The agent gets no jobs, because its scope has no names and it doesn't report the store `other`.
+[[nodiscard]] QString secondStoreNote(const QString &type, const QString &name,
+                                      const QString &other);
 /// The agent gets no jobs, because `name` is an alias of a store that the agent has never served.
 [[nodiscard]] QString foreignAliasNote(const QString &type, const QString &name,
                                        const QString &store);

@@ -13,7 +13,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Adds the link's store if the store is new, or brings a forgotten store back. With `namesStore`,
+/// Adds the link's store if the store is new, or puts it into use. With `namesStore`,
 /// gives the store its name.
 std::vector<AuditEvent> prepareStore(storage::Transaction &tx, domain::StoreLink &link,
                                      const std::vector<domain::KnownStore> &known,
@@ -22,9 +22,9 @@ std::vector<AuditEvent> prepareStore(storage::Transaction &tx, domain::StoreLink
     const QString &type = link.reported.providerType;
     const auto found =
         std::ranges::find(known, link.storeId.value_or(QUuid()), &domain::KnownStore::id);
-    if (found == known.end() || found->isForgotten) {
+    if (found == known.end() || !found->isInUse()) {
         const api::Store store = storage::store_links::addStore(
-            tx, type, found == known.end() ? link.effectiveName : found->name, autoDiscover);
+            tx, type, found == known.end() ? link.storeName() : found->name, autoDiscover);
         link.storeId = store.id;
         return {storeEvent(u"store.create"_s, store)};
     }
@@ -82,16 +82,13 @@ std::vector<AuditEvent> takeReportedStores(storage::Transaction &tx, const QUuid
                                            const std::optional<QJsonArray> &stores,
                                            const std::optional<domain::ReportedStore> &listed)
 {
-    auto agent = storage::store_links::lockAgent(tx, agentId);
+    const auto agent = storage::store_links::lockAgent(tx, agentId);
     if (!agent)
         return {};
     const auto sent = stores ? stores : agent->stores;
     const auto known = storage::store_links::listKnown(tx, agentId);
-    if (listed)
-        agent->waitingTypes.append(listed->providerType);
-    const auto reported =
-        sent ? domain::reportedStoresFrom(*sent)
-             : domain::impliedStores(agentId, agent->scope, known, agent->waitingTypes, listed);
+    const auto reported = sent ? domain::reportedStoresFrom(*sent)
+                               : domain::impliedStores(agentId, agent->scope, known, listed);
     domain::StoreLinks links = domain::linkStores({.id = agentId,
                                                    .scope = agent->scope,
                                                    .typesNeedingName = agent->typesNeedingName,
@@ -101,7 +98,7 @@ std::vector<AuditEvent> takeReportedStores(storage::Transaction &tx, const QUuid
 
     std::vector<AuditEvent> events;
     for (domain::StoreLink &link : links.links) {
-        // A new store gets automatic discovery only if the agent sends `stores`. With an older
+        // A new store gets automatic discovery only if the agent sends `stores`. With any other
         // agent, discoveries are still started manually.
         for (AuditEvent &event : prepareStore(tx, link, known, sent.has_value()))
             events.push_back(std::move(event));

@@ -95,7 +95,8 @@ const QString storesWithAgents = uR"(
                CASE WHEN bool_and(jsonb_exists(sa.report, 'trouble')) FILTER (WHERE sb_is_online(a))
                     THEN max(sa.report ->> 'trouble') FILTER (WHERE sb_is_online(a)) END AS trouble,
                bool_or(sb_is_online(a)) AS has_online_agent,
-               bool_or(jsonb_exists(a.abilities, 'discover_unnamed')) AS lists_unnamed, bool_or(jsonb_exists(a.abilities, 'orders')) AS has_lock
+               bool_or(sa.reported_name <> '' OR jsonb_exists(a.abilities, 'discover_unnamed')) AS can_be_discovered,
+               bool_or(jsonb_exists(a.abilities, 'orders')) AS has_lock
         FROM served_stores sa JOIN agents a ON a.id = sa.agent_id WHERE sa.store_id = s.id GROUP BY sa.store_id) AS served ON true )"_s;
 
 const QString isDiscoveredColumn =
@@ -103,19 +104,19 @@ const QString isDiscoveredColumn =
 
 const QString selectStore = withDiscoveredPlaces + uR"(,
     rules AS MATERIALIZED (SELECT DISTINCT provider_type, name FROM store_rules)
-    SELECT served.*, (SELECT count(*) FROM secrets x WHERE x.store_id = s.id AND x.status = 'present') AS secret_count,
+    SELECT served.*, s.awaits_agent, (SELECT count(*) FROM secrets x WHERE x.store_id = s.id AND x.status = 'present') AS secret_count,
            to_jsonb(ARRAY(SELECT name FROM store_aliases WHERE store_id = s.id ORDER BY name)) AS aliases,
            served.store_id IS NULL AND EXISTS (SELECT FROM rules r JOIN store_names n USING (name)
                                                WHERE n.store_id = s.id AND (r.provider_type = s.provider_type) IS NOT FALSE) AS is_in_rules,
            served.store_id IS NULL AND EXISTS (SELECT FROM served_stores o WHERE o.provider_type = s.provider_type AND (
-               s.name = '' OR o.agent_id IN (SELECT agent_id FROM store_agents WHERE store_id = s.id))) AS may_have_successor,
-           CASE WHEN s.name = '' THEN sb_unknown_names(s.provider_type) END AS unknown_names,
+               sb_is_default_store(s.name) OR o.agent_id IN (SELECT agent_id FROM store_agents WHERE store_id = s.id))) AS may_have_successor,
+           CASE WHEN sb_is_default_store(s.name) THEN sb_unknown_names(s.provider_type) END AS unknown_names,
            CASE WHEN s.provider_type = 'vault-db' THEN (
                SELECT jsonb_agg(u.username ORDER BY u.username) FROM database_users u
                WHERE u.store_id = s.id AND u.removed_at IS NULL
                  AND (u.is_lease_lost OR u.id IN (SELECT id FROM database_users_to_remove WHERE is_overdue))) END AS overdue_users,
            CASE WHEN served.has_lock THEN (SELECT jsonb_object_agg(l.agent_id, to_jsonb(l))
-                                           FROM sb_store_locks(s.id, s.provider_type, nullif(s.name, '')) l) END AS locks, )"_s +
+                                           FROM sb_store_locks(s.id, s.provider_type, s.name) l) END AS locks, )"_s +
                             lastFoundColumn(u"'store:' || s.id"_s) + u", "_s + mountErrorsColumn +
                             isDiscoveredColumn + storeColumns + u" FROM"_s + storesWithAgents;
 
@@ -126,7 +127,7 @@ StoreRow judgedStoreFrom(const Row &row)
     readColumn(row, "agent_count"_L1, store.agentCount);
     readColumn(row, "secret_count"_L1, store.secretCount);
     store.trouble = row.text("trouble"_L1);
-    store.canBeDiscovered = !store.name.isEmpty() || row.flag("lists_unnamed"_L1);
+    store.canBeDiscovered = row.flag("can_be_discovered"_L1);
     domain::judgeHealth(store, {.hasOnlineAgent = row.flag("has_online_agent"_L1),
                                 .isDiscovered = row.flag("is_discovered"_L1),
                                 .canBeDiscovered = store.canBeDiscovered});
@@ -138,6 +139,7 @@ StoreRow storeFrom(const Row &row)
     StoreRow store = judgedStoreFrom(row);
     readColumn(row, "agents"_L1, store.agents);
     readColumn(row, "last_found"_L1, store.lastFound);
+    store.awaitsAgent = row.flag("awaits_agent"_L1);
     store.agentMounts = row.textList("agent_mounts"_L1);
     store.locks = row.jsonObject("locks"_L1);
     store.mountErrors = row.jsonObject("mount_errors"_L1);
@@ -180,7 +182,8 @@ std::vector<api::Store> stores::acceptFirstMounts(Transaction &tx)
         UPDATE stores s SET default_mount = agreed.mount, default_mount_since = now()
         FROM agreed
         WHERE s.id = agreed.store_id AND s.default_mount IS NULL
-          AND EXISTS (SELECT FROM stores WHERE default_mount IS NULL AND NOT is_forgotten AND jsonb_exists(?::jsonb, provider_type))
+          AND EXISTS (SELECT FROM stores WHERE default_mount IS NULL AND NOT is_forgotten AND NOT awaits_agent
+                                         AND jsonb_exists(?::jsonb, provider_type))
         RETURNING )"_s + storeColumns;
 
     QStringList typesWithMounts = api::providerTypeNames();
@@ -191,7 +194,7 @@ std::vector<api::Store> stores::acceptFirstMounts(Transaction &tx)
 bool stores::mayCorrectMount(Transaction &tx, const QUuid &id, const QString &mount)
 {
     // Every request has a row in `secrets`, so checking that table covers requests too. Rows
-    // without a store count as well, because they may still be assigned to this one.
+    // without a store count as well, because they may have been in this one.
     static const QString findUnused = uR"(
         SELECT s.id FROM stores s
         WHERE s.id = ?
@@ -227,7 +230,8 @@ domain::Page<StoreRow> stores::list(Transaction &tx, const domain::PageRequest &
                                     bool withForgotten)
 {
     static const QString listStores = selectStore + uR"(
-        WHERE (?::boolean OR NOT s.is_forgotten) AND (:after::bigint IS NULL OR (s.created_at, s.id) > (sb_ts(:after), ?::uuid))
+        WHERE (?::boolean OR NOT s.is_forgotten AND NOT s.awaits_agent)
+          AND (:after::bigint IS NULL OR (s.created_at, s.id) > (sb_ts(:after), ?::uuid))
         ORDER BY s.created_at, s.id
         LIMIT ?)"_s;
 
@@ -249,7 +253,8 @@ domain::Page<StoreRow> stores::list(Transaction &tx, const domain::PageRequest &
 std::vector<StoreRow> stores::listAll(Transaction &tx)
 {
     static const QString listStores =
-        selectStore + u"WHERE NOT s.is_forgotten ORDER BY s.created_at, s.id"_s;
+        selectStore +
+        u"WHERE NOT s.is_forgotten AND NOT s.awaits_agent ORDER BY s.created_at, s.id"_s;
 
     std::vector<StoreRow> all;
     for (const Row &row : tx.query(listStores))
@@ -265,7 +270,8 @@ QMap<QString, int> stores::countByHealth(Transaction &tx)
         SELECT served.*, (SELECT (x.store_id = s.id)::integer FROM secrets x WHERE x.status = 'present' AND x.store_id >= s.id
                           ORDER BY x.store_id LIMIT 1) AS secret_count, )"_s +
                                       isDiscoveredColumn + storeColumns + u" FROM"_s +
-                                      storesWithAgents + u"WHERE NOT s.is_forgotten"_s;
+                                      storesWithAgents +
+                                      u"WHERE NOT s.is_forgotten AND NOT s.awaits_agent"_s;
 
     QMap<QString, int> counts;
     for (const Row &row : tx.query(listStores))

@@ -21,8 +21,10 @@ struct StoreRow : api::Store
     /// The distinct default mounts that the store's agents report. An empty string stands for
     /// agents that report none.
     QStringList agentMounts = {};
-    /// The store has a name, or has an agent that can list a store without a name.
+    /// One of the store's agents reports a name for it, or can list a store without one.
     bool canBeDiscovered = true;
+    /// A request has added the store, and no agent has served it yet.
+    bool awaitsAgent = false;
     /// The rows of sb_store_locks, by agent. Empty if no agent of the store has a lock file.
     QJsonObject locks = {};
     /// The number of secrets that the store's last automatic discovery found, or 0 if it failed.
@@ -101,12 +103,13 @@ namespace stores {
 
 /// Returns the store, even if it is forgotten.
 [[nodiscard]] std::optional<StoreRow> find(Transaction &tx, const QUuid &id);
-/// Lists stores, oldest first, with keyset pagination on (created_at, id).
+/// Lists stores, oldest first, with keyset pagination on (created_at, id). `withForgotten` also
+/// includes the stores that await their first agent.
 [[nodiscard]] domain::Page<StoreRow> list(Transaction &tx, const domain::PageRequest &page,
                                           bool withForgotten = false);
-/// Lists all stores except forgotten ones, oldest first.
+/// Lists the stores that are in use, oldest first.
 [[nodiscard]] std::vector<StoreRow> listAll(Transaction &tx);
-/// Counts the stores for each api::StoreHealth value, excluding forgotten ones. Unlike `listAll`,
+/// Counts the stores in use for each api::StoreHealth value. Unlike `listAll`,
 /// this doesn't count their secrets.
 [[nodiscard]] QMap<QString, int> countByHealth(Transaction &tx);
 /// Lists the idle discoveries, least recently queued first.

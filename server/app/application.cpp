@@ -405,7 +405,6 @@ void Application::Parts::startSweepers()
     addAgentSweepers(all, m_unitOfWork, times.agentsStaleAfter, times.agentsStale);
     addInventorySweepers(all, m_unitOfWork, times.secretsStaleAfter, times.secretsStale);
     addStoreSweeper(all, m_unitOfWork, times.discover);
-    addPlacementSweeper(all, m_unitOfWork, times.discover);
     addDiscoverSchedule(all, set.jobAdmin, m_config.discoverTargets,
                         times.discover.value_or(std::chrono::hours(1)));
     addHousekeeping(all, m_unitOfWork);

@@ -81,6 +81,7 @@
 #include "server/requests/query/request_query.h"
 #include "server/requests/query/request_timeline.h"
 #include "server/requests/request_expiry.h"
+#include "server/requests/submit/merged_requests.h"
 #include "server/requests/submit/request_submission.h"
 #include "server/requests/submit/request_undo.h"
 #include "server/requests/submit/signed_submission.h"
@@ -200,7 +201,8 @@ struct ServiceSet
     services::AgentEnrollment enrollment{unitOfWork, random, &failedAttempts};
     services::AgentLifecycle agents{unitOfWork};
     services::AuditQuery auditQuery{unitOfWork};
-    services::StoreAdmin storeAdmin{unitOfWork, config.sweeps.discover};
+    services::StoreAdmin storeAdmin{unitOfWork, config.sweeps.discover,
+                                    services::recheckMergedRequests};
     services::SecretInventory secretInventory{unitOfWork};
     services::SecretPages secretPages{unitOfWork};
 

@@ -113,7 +113,7 @@ std::vector<domain::ChangeEvent> audit_stream::listChanges(Transaction &tx,
                    WHEN 'job' THEN (SELECT request_id FROM sync_jobs WHERE id = e.resource_id)
                END AS access_request,
                CASE WHEN starts_with(e.resource, 'job:') THEN (SELECT secret_id FROM sync_jobs WHERE id = e.resource_id) END AS job_secret
-        FROM (SELECT *, api_request_id AS request_id, %1 AS resource_id FROM audit_events e
+        FROM (SELECT *, api_call_id AS request_id, %1 AS resource_id FROM audit_events e
               WHERE (xid, seq) > ((SELECT ?::xid8), (SELECT ?::bigint)) AND status <> 'denied'
                 AND xid < sb_position(pg_snapshot_xmin(pg_current_snapshot()))
               ORDER BY xid, seq
@@ -202,7 +202,7 @@ std::vector<domain::ChangeEvent> audit_stream::listMatching(Transaction &tx,
     // the table has statistics, it would read all rows of an action or actor for every page.
     static const QString listEvents = selectEvents +
                                       uR"(, coalesce(u.email, a.name, s.name) AS actor_display
-        FROM (SELECT *, api_request_id AS request_id
+        FROM (SELECT *, api_call_id AS request_id
               FROM (SELECT * FROM audit_events WHERE (xid, seq) > (?::xid8, ?::bigint) ORDER BY xid, seq LIMIT ?) AS ahead
               WHERE )"_s + matchesAuditFilter() +
                                       uR"(

@@ -185,7 +185,7 @@ void checkStoreNotes(CheckReport &report, const storage::Database &database)
     tx.commit();
     for (storage::StoreRow &store : stores) {
         domain::judgeMounts(store, store.agentMounts);
-        const QString name = store.name.isEmpty() ? u"without a name"_s : core::quoted(store.name);
+        const QString name = core::quoted(store.name);
         for (const QString &note :
              {store.needsAttention() ? store.healthText : QString(),
               domain::nameNoteOf(store.naming), store.mountNote,

@@ -17,7 +17,6 @@
 #include "server/requests/request_audit.h"
 #include "server/requests/request_transitions.h"
 #include "server/requests/sets/set_repository.h"
-#include "server/requests/submit/late_placement.h"
 #include "server/requests/values/database_user_repository.h"
 #include "server/requests/values/secret_wrap_repository.h"
 #include "server/requests/values/wrap_state.h"
@@ -232,28 +231,20 @@ AuditEvent transitionEventOf(const api::Job &job, RequestStatus to,
 } // namespace
 
 /// Records the stores that the agent reports with its claim, since the claim may arrive before the
-/// first heartbeat. Requests that were waiting for a store get one assigned right away, so that no
-/// later change can overtake them.
+/// first heartbeat.
 Result<void> JobQueue::prepareClaim(const domain::CallContext &call,
                                     const ClaimFilter &filter) const
 {
     const auto stores = withoutHealth(filter.stores);
-    const auto state = m_unitOfWork.readOnce(
-        [&](Transaction &tx) { return storage::store_links::check(tx, call.actor.id, stores); });
-    if (!state.isSettled) {
-        const auto taken =
-            m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
-                return MaybeAudited<bool>{.events = takeReportedStores(tx, call.actor.id, stores),
-                                          .whyNone = AuditExemption::LastSeen};
-            });
-        if (!taken)
-            return failure(taken);
-    }
-    // Assign a store to pending requests too. Otherwise, their voters wouldn't be warned about this
-    // job.
-    if (state.hasRequestWithoutStore)
-        placeWaitingRequests(m_unitOfWork, call);
-    return {};
+    if (m_unitOfWork.readOnce([&](Transaction &tx) {
+            return storage::store_links::isSettled(tx, call.actor.id, stores);
+        }))
+        return {};
+    const auto taken = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
+        return MaybeAudited<bool>{.events = takeReportedStores(tx, call.actor.id, stores),
+                                  .whyNone = AuditExemption::LastSeen};
+    });
+    return taken ? Result<void>() : Result<void>(failure(taken));
 }
 
 Result<std::optional<api::Job>> JobQueue::claim(const domain::CallContext &call,

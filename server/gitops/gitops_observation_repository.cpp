@@ -51,7 +51,7 @@ std::vector<ClaimedObservation> observations::claim(Transaction &tx, const PollC
         free AS (
             SELECT due.id FROM gitops_observations due JOIN waiting ON waiting.id = due.id
             WHERE due.polling_state IN ('queued', 'active')
-              AND (due.claimed_until IS NULL OR due.claimed_until < clock_timestamp())
+              AND (due.leased_until IS NULL OR due.leased_until < clock_timestamp())
               AND (due.last_polled_at IS NULL
                    OR due.last_polled_at <= clock_timestamp() - ?::bigint * interval '1 millisecond')
             ORDER BY waiting.turn, due.last_polled_at NULLS FIRST, due.created_at, due.id
@@ -59,7 +59,7 @@ std::vector<ClaimedObservation> observations::claim(Transaction &tx, const PollC
             FOR UPDATE OF due SKIP LOCKED),
         claimed AS (
             UPDATE gitops_observations
-            SET polling_state = 'active', claim_id = ?, claimed_until = clock_timestamp() + ? * interval '1 second'
+            SET polling_state = 'active', claim_id = ?, leased_until = clock_timestamp() + ? * interval '1 second'
             WHERE id IN (SELECT id FROM free)
             RETURNING *)
         SELECT sb_us(clock_timestamp()) AS now, )"_s +
@@ -84,7 +84,7 @@ bool observations::store(Transaction &tx, const QUuid &id, const QUuid &claimId,
         UPDATE gitops_observations
         SET polling_state = ?, observed_state = ?::jsonb, baseline_revision = ?, moved_on = ?, stable_polls = ?,
             evidence = ?, last_error = ?, polls_count = polls_count + 1, last_polled_at = clock_timestamp(),
-            claim_id = NULL, claimed_until = NULL,
+            claim_id = NULL, leased_until = NULL,
             terminal_at = CASE WHEN ?::boolean THEN clock_timestamp() END
         WHERE id = ? AND claim_id = ? AND polling_state = 'active')"_s;
 
@@ -99,7 +99,7 @@ bool observations::store(Transaction &tx, const QUuid &id, const QUuid &claimId,
 void observations::release(Transaction &tx, const QUuid &id, const QUuid &claimId)
 {
     static const QString releaseObservation = uR"(
-        UPDATE gitops_observations SET claim_id = NULL, claimed_until = NULL WHERE id = ? AND claim_id = ?)"_s;
+        UPDATE gitops_observations SET claim_id = NULL, leased_until = NULL WHERE id = ? AND claim_id = ?)"_s;
     tx.execute(releaseObservation, {id, claimId});
 }
 
@@ -108,7 +108,7 @@ std::vector<api::GitopsObservation> observations::endOverdue(Transaction &tx, in
     static const QString endOverdueObservations = uR"(
         UPDATE gitops_observations o
         SET polling_state = 'applied_unverified', terminal_at = clock_timestamp(), claim_id = NULL,
-            claimed_until = NULL
+            leased_until = NULL
         WHERE o.id IN (
             SELECT late.id FROM gitops_observations late
             WHERE late.polling_state IN ('queued', 'active') AND late.timeout_at < now()

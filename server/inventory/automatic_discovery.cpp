@@ -34,8 +34,8 @@ constexpr auto maxWait = 10min;
 /// Builds a discover job. If `place` has a secret's path, the job inspects that secret. Otherwise
 /// it lists the secrets under `prefix`, or all secrets if there is no prefix.
 ///
-/// Only some agents can list an unnamed store, so a job for an unnamed store is assigned to
-/// `agentId`, which must have that ability.
+/// Only some agents can list a store that they have no name for, so a job for the store `default`
+/// is assigned to `agentId`, which must be able to.
 api::Job discoveryOf(const QUuid &storeId, const api::Location &place, const QUuid &agentId,
                      const std::optional<QString> &prefix, const QString &knownVersion = {})
 {
@@ -57,7 +57,7 @@ api::Job discoveryOf(const QUuid &storeId, const api::Location &place, const QUu
                                          .knownVersion = knownVersion}),
                  .correlationId = id,
                  .isAutomatic = true};
-    if (place.clusterName) {
+    if (place.clusterName && !api::isDefaultStore(*place.clusterName)) {
         job.agentScope.insert(u"cluster_name"_s, *place.clusterName);
     } else {
         job.scopeAgent = agentId;

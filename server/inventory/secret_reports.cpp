@@ -47,8 +47,8 @@ core::Failure outOfScope(const domain::DiscoveryReport &report, const QString &m
 }
 
 /// Returns the store that the agent listed: the one that the agent reported under this name or,
-/// failing that, the one that serves all names in the agent's scope. For an agent that doesn't send
-/// `stores`, the listing itself reports the store.
+/// failing that, the one that has this name on the server or no name on the agent. For an agent
+/// that doesn't send `stores`, the listing itself reports the store.
 Result<storage::ServedStore> listedStore(Transaction &tx, const domain::Caller &agent,
                                          const domain::DiscoveryReport &report, AuditEvents &events)
 {
@@ -71,7 +71,7 @@ Result<storage::ServedStore> listedStore(Transaction &tx, const domain::Caller &
     auto found = std::ranges::find(served, name, &ServedStore::reportedName);
     if (found == served.end() && isInScope && !name.isEmpty())
         found = std::ranges::find_if(served, [&](const ServedStore &store) {
-            return store.takesScope && (scope.clusters || store.reportedName.isEmpty());
+            return store.name == name || store.reportedName.isEmpty();
         });
     if (found != served.end())
         return *found;
@@ -79,7 +79,7 @@ Result<storage::ServedStore> listedStore(Transaction &tx, const domain::Caller &
         return outOfScope(report, u"This store and store type are outside the agent's scope."_s);
     if (name.isEmpty())
         return failure(ErrorCode::InvalidField,
-                       u"must not be empty: this agent has not reported an unnamed store"_s,
+                       u"must not be empty: this agent has not reported a store without a name"_s,
                        u"/cluster_name"_s);
     return outOfScope(
         report, u"This agent does not serve this store. Either the agent has not reported the "

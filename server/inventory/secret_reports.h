@@ -28,7 +28,7 @@ struct JobReport
 
 /// Stores an agent's listing in one transaction, and returns one ID per item, in the same order.
 /// Returns OutOfScope if the agent doesn't serve the store, and InvalidField if the store name is
-/// empty but the agent hasn't reported an unnamed store.
+/// empty but the agent hasn't reported a store without a name.
 [[nodiscard]] core::Result<std::vector<QUuid>> takeListing(const UnitOfWork &unitOfWork,
                                                            const domain::CallContext &call,
                                                            domain::DiscoveryReport report,

@@ -39,11 +39,6 @@ QStringList namesOf(const api::Store &store)
     return QStringList{store.name} + store.aliases;
 }
 
-QString nameInWords(const api::Store &store)
-{
-    return store.name.isEmpty() ? u"without a name"_s : core::quoted(store.name);
-}
-
 /// Fails if a rule uses one of `names`. If the store lost that name, the rule would stop protecting
 /// anything, and nobody would notice.
 Result<void> checkNoRuleUses(Transaction &tx, const api::Store &store, const QStringList &names)
@@ -73,7 +68,7 @@ Result<void> checkHasNoLock(const storage::StoreRow &store)
         return {};
     return failure(ErrorCode::Conflict,
                    u"The store %1 is covered by a lock file, so it cannot be renamed."_s.arg(
-                       nameInWords(store)));
+                       core::quoted(store.name)));
 }
 
 Result<void> checkMayMerge(const storage::StoreRow &store, const storage::StoreRow &other,
@@ -154,7 +149,7 @@ api::Store StoreAdmin::withNotes(const storage::StoreRow &row) const
                               .trimmed();
     if (store.autoDiscover && store.agentCount > 0 && !row.canBeDiscovered)
         store.discoveryNote =
-            u"Its agents cannot list an unnamed store. Upgrade them, or give the store a name."_s;
+            u"Its agents report no name for it, and cannot list a store without one. Upgrade them, or set their SB_CLUSTER_NAME."_s;
     if (store.autoDiscover) {
         const auto interval = domain::discoveryInterval(row.discoverIntervalSeconds,
                                                         m_discoverInterval, row.lastFound);
@@ -277,7 +272,9 @@ Result<ChangedStore> StoreAdmin::rename(const domain::CallContext &call, const Q
             QJsonObject metadata{{u"previous_name"_s, store->name}};
             if (other) {
                 const QUuid gone = kept == id ? other->id : id;
-                const QUuid served = other->agentCount > 0 || store->isForgotten ? other->id : id;
+                const QUuid served =
+                    other->agentCount > 0 || store->isForgotten || store->awaitsAgent ? other->id
+                                                                                      : id;
                 storage::store_merges::merge(tx, gone, kept, served);
                 metadata.insert(u"merged_store_id"_s, core::toText(gone));
             }
@@ -289,9 +286,11 @@ Result<ChangedStore> StoreAdmin::rename(const domain::CallContext &call, const Q
                     u"This would put the same secrets in two environments, whose targets use "
                     u"different store names. Remove one of the targets first."_s);
             api::Store renamed = findStore(tx, kept).value();
-            AuditEvent event = storeEvent(u"store.rename"_s, renamed, metadata);
+            std::vector<AuditEvent> events{storeEvent(u"store.rename"_s, renamed, metadata)};
+            if (other)
+                events.append_range(m_afterMerge(tx, kept));
             return MaybeAudited<ChangedStore>{.value = ChangedStore{std::move(renamed)},
-                                              .events = {std::move(event)}};
+                                              .events = std::move(events)};
         });
 }
 

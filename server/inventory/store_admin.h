@@ -9,16 +9,20 @@
 
 #include <chrono>
 #include <optional>
+#include <vector>
 
 namespace sb::services {
 
 class StoreAdmin
 {
 public:
+    /// Checks the open requests of a store that was just merged, and returns the audit events.
+    using MergeCheck = std::vector<AuditEvent> (*)(storage::Transaction &, const QUuid &storeId);
+
     /// `discoverInterval` is SB_WORKER_DISCOVER_INTERVAL.
     StoreAdmin(const UnitOfWork &unitOfWork,
-               std::optional<std::chrono::milliseconds> discoverInterval)
-        : m_unitOfWork(unitOfWork), m_discoverInterval(discoverInterval)
+               std::optional<std::chrono::milliseconds> discoverInterval, MergeCheck afterMerge)
+        : m_unitOfWork(unitOfWork), m_discoverInterval(discoverInterval), m_afterMerge(afterMerge)
     {}
 
     [[nodiscard]] core::Result<domain::Page<api::Store>> list(const domain::PageRequest &page,
@@ -57,6 +61,7 @@ private:
 
     const UnitOfWork &m_unitOfWork;
     const std::optional<std::chrono::milliseconds> m_discoverInterval;
+    const MergeCheck m_afterMerge;
 };
 
 } // namespace sb::services

@@ -35,7 +35,7 @@ void takeOverService(Transaction &tx, const QUuid &from, const QUuid &into)
         UPDATE stores s
         SET default_mount = o.default_mount, default_mount_since = o.default_mount_since, auto_discover = o.auto_discover,
             discover_interval_seconds = o.discover_interval_seconds, last_discovery_at = o.last_discovery_at,
-            discovery_note = o.discovery_note, is_forgotten = o.is_forgotten
+            discovery_note = o.discovery_note, is_forgotten = o.is_forgotten, awaits_agent = o.awaits_agent
         FROM stores o WHERE o.id = ? AND s.id = ?)"_s;
     static const QString moveSchedule = uR"(
         UPDATE sync_jobs SET discover_target = replace(discover_target, 'store:' || :from::uuid, 'store:' || ?::uuid)
@@ -57,14 +57,9 @@ void store_merges::merge(Transaction &tx, const QUuid &from, const QUuid &into, 
     // previous one had to wait for.
     static const QString lockRequests = uR"(
         SELECT FROM access_requests WHERE store_id IN (?, ?) AND status IN ('pending', 'approved') ORDER BY id FOR NO KEY UPDATE)"_s;
-    // Only detach jobs that haven't been handed out. An agent that already has a job is working in
-    // the right store.
-    static const QString unplaceJobs = uR"(
-        UPDATE sync_jobs SET store_id = NULL WHERE store_id IN (?, ?) AND status = 'queued' AND request_id IS NOT NULL AND NOT handed_out)"_s;
-    static const QString unplaceRequests = uR"(
-        UPDATE access_requests r SET store_id = NULL
-        WHERE r.store_id IN (?, ?) AND r.status IN ('pending', 'approved')
-          AND NOT EXISTS (SELECT FROM sync_jobs j WHERE j.id = r.job_id AND j.store_id IS NOT NULL))"_s;
+    // No agent may claim a job until its request has been checked against the merged store's rules.
+    static const QString lockQueuedJobs = uR"(
+        SELECT FROM sync_jobs WHERE store_id IN (?, ?) AND status = 'queued' AND request_id IS NOT NULL ORDER BY id FOR NO KEY UPDATE)"_s;
     // Lock jobs before stores, in the same order as an agent's report does. We find the jobs by
     // agent, because a manual discovery has no `store_id`.
     static const QString lockDiscoveries = uR"(
@@ -85,8 +80,7 @@ void store_merges::merge(Transaction &tx, const QUuid &from, const QUuid &into, 
     static const QString deleteStore = u"DELETE FROM stores WHERE id = ?"_s;
 
     (void)tx.query(lockRequests, {from, into});
-    tx.execute(unplaceJobs, {from, into});
-    tx.execute(unplaceRequests, {from, into});
+    (void)tx.query(lockQueuedJobs, {from, into});
     (void)tx.query(lockDiscoveries, {from, into});
     (void)tx.query(lockStores, {from, into});
     removeConflicts(tx, served == from ? into : from, served);

@@ -93,7 +93,7 @@ ArchiveSql sqlOfRequests()
         'access', (SELECT to_jsonb(a) FROM request_accesses a WHERE a.request_id = x.id),
         'emergency', (SELECT to_jsonb(m) FROM emergencies m WHERE m.request_id = x.id),
         'jobs', ARRAY(SELECT %1 FROM sync_jobs j WHERE j.request_id = x.id ORDER BY j.created_at, j.id),
-        'rollouts', ARRAY(SELECT to_jsonb(o) - 'claimed_until' || jsonb_build_object('claim_expires_at', o.claimed_until)
+        'rollouts', ARRAY(SELECT to_jsonb(o) - 'leased_until' || jsonb_build_object('claim_expires_at', o.leased_until)
                           FROM gitops_observations o WHERE o.request_id = x.id ORDER BY o.created_at, o.id),
         'wraps', ARRAY(SELECT to_jsonb(w) FROM (
             SELECT id, key_name, created_at, expires_at, consumed_at, consumed_by_agent, consumed_by_user, superseded_at, shredded_at
@@ -142,8 +142,8 @@ ArchiveSql sqlOfAuditEvents()
         // `xid` is omitted, because a restore changes it. `request_id` and `call_id` are the names
         // that the API uses. A null `call_id` is omitted, so that the event still equals its line
         // in a file written by version 0.5.0.
-        .record = u"to_jsonb(x) - 'xid' - 'api_request_id' - 'call_uuid' "
-                  "|| jsonb_build_object('request_id', x.api_request_id) "
+        .record = u"to_jsonb(x) - 'xid' - 'api_call_id' - 'call_uuid' "
+                  "|| jsonb_build_object('request_id', x.api_call_id) "
                   "|| jsonb_strip_nulls(jsonb_build_object('call_id', x.call_uuid))"_s,
         .names =
             u"(SELECT jsonb_strip_nulls(jsonb_build_object(e.actor, coalesce(u.email, a.name, s.name))) FROM (SELECT x.actor) e"_s +

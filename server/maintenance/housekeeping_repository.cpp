@@ -20,7 +20,7 @@ Forgotten housekeeping::forgetOld(Transaction &tx, int limit)
             LIMIT ? FOR UPDATE SKIP LOCKED))"_s;
     static const QString forgetRates = uR"(
         DELETE FROM call_rates WHERE ctid IN (
-            SELECT ctid FROM call_rates WHERE replenished_at < now() LIMIT ? FOR UPDATE SKIP LOCKED))"_s;
+            SELECT ctid FROM call_rates WHERE full_again_at < now() LIMIT ? FOR UPDATE SKIP LOCKED))"_s;
     static const QString forgetDeks = uR"(
         DELETE FROM issued_deks WHERE fingerprint IN (
             SELECT fingerprint FROM issued_deks WHERE expires_at < now() - interval '1 day' LIMIT ?))"_s;

@@ -63,7 +63,7 @@ std::vector<LostRevocation> lost_revocations::take(Transaction &tx, Connection &
 void lost_revocations::clearPassword(Transaction &tx, const QUuid &userId)
 {
     static const QString clear =
-        u"UPDATE users SET password_hash = NULL, needs_new_password = false WHERE id = ?"_s;
+        u"UPDATE users SET password_hash = NULL, password_needs_change = false WHERE id = ?"_s;
 
     tx.execute(clear, {userId});
 }

@@ -119,7 +119,7 @@ EndedWork recovery::endOpenWork(Transaction &tx, const QString &reason, bool has
     static const QString stopAccesses = uR"(
         UPDATE running_accesses SET is_stopped = true, ends_at = clock_timestamp() RETURNING request_id)"_s;
     static const QString endInvitations = uR"(
-        UPDATE invitations SET token_hash = NULL, sealed_link = NULL WHERE token_hash IS NOT NULL AND expires_at > now())"_s;
+        UPDATE invitations SET link_digest = NULL, sealed_link = NULL WHERE link_digest IS NOT NULL AND expires_at > now())"_s;
     static const QString endEnrollments = uR"(
         UPDATE agents SET enrollment_until = now() WHERE enrolled_at IS NULL AND enrollment_until > now())"_s;
 

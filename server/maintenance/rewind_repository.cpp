@@ -76,7 +76,7 @@ std::vector<DueChange> rewinds::listDueChanges(Transaction &tx)
     // A change that is scheduled for later can't have run yet, whatever the database has lost.
     static const QString listDue = uR"(
         SELECT r.id, r.secret_id,
-               (SELECT bool_and(jsonb_exists(a.abilities, 'bases')) FROM sb_agents_of(r.store_id, r.target_provider_type, r.cluster_name) a)
+               (SELECT bool_and(jsonb_exists(a.abilities, 'bases')) FROM sb_agents_of(r.store_id, r.target_provider_type) a)
                IS TRUE AS is_checked
         FROM access_requests r
         WHERE r.status = 'approved' AND r.type = 'patch' AND r.job_id IS NOT NULL AND (r.not_before > now()) IS NOT TRUE)"_s;

@@ -94,7 +94,7 @@ std::vector<domain::Notification> deliveries::claimDue(Transaction &tx, const QU
             UPDATE notification_outbox SET finished_at = now() WHERE id = ANY (ARRAY(SELECT id FROM followers))),
         claimed AS (
             UPDATE notification_outbox m
-            SET attempt_id = ?, attempts = attempts + 1,
+            SET delivery_attempt_id = ?, attempts = attempts + 1,
                 burst = burst || ARRAY(SELECT f.request_id FROM followers f WHERE f.first_id = m.id ORDER BY f.turn_at),
                 due_at = now() + CASE WHEN starts_with(channel, 'email:') THEN ?::bigint ELSE ?::bigint END * interval '1 second'
             WHERE id IN (SELECT id FROM free)
@@ -127,7 +127,7 @@ bool deliveries::markDelivered(Transaction &tx, const QUuid &id, const QUuid &cl
 {
     static const QString finish = uR"(
         UPDATE notification_outbox SET finished_at = now(), fault = NULL
-        WHERE id = ? AND attempt_id = ? AND finished_at IS NULL)"_s;
+        WHERE id = ? AND delivery_attempt_id = ? AND finished_at IS NULL)"_s;
 
     return tx.execute(finish, {id, claimId}) == 1;
 }
@@ -137,7 +137,7 @@ bool deliveries::postpone(Transaction &tx, const QUuid &id, const QUuid &claimId
 {
     static const QString waitMore = uR"(
         UPDATE notification_outbox SET due_at = now() + ?::bigint * interval '1 second', fault = ?
-        WHERE id = ? AND attempt_id = ? AND finished_at IS NULL)"_s;
+        WHERE id = ? AND delivery_attempt_id = ? AND finished_at IS NULL)"_s;
 
     return tx.execute(waitMore, {pause.count(), fault, id, claimId}) == 1;
 }
@@ -147,7 +147,7 @@ bool deliveries::giveUp(Transaction &tx, const QUuid &id, const QUuid &claimId,
 {
     static const QString finish = uR"(
         UPDATE notification_outbox SET finished_at = now(), fault = ?
-        WHERE id = ? AND attempt_id = ? AND finished_at IS NULL)"_s;
+        WHERE id = ? AND delivery_attempt_id = ? AND finished_at IS NULL)"_s;
 
     return tx.execute(finish, {fault, id, claimId}) == 1;
 }

@@ -26,8 +26,8 @@ int reminders::queueDue(Transaction &tx, int limit)
             SELECT r.id, r.status = 'pending' AS is_pending,
                    CASE WHEN r.status = 'pending' AND NOT sb_lacks_values(r) THEN ARRAY(
                        SELECT h.user_id FROM sb_groups(r) g, sb_role_holders(r, g.role_id) AS h
-                       WHERE h.user_id <> ALL (taken.reminded_user_ids) AND sb_waits_for(r, h.user_id)) END AS people
-            FROM (SELECT request_id, reminded_user_ids FROM request_reminders WHERE due_at <= now() ORDER BY due_at LIMIT ?) AS taken
+                       WHERE h.user_id <> ALL (taken.notified_user_ids) AND sb_waits_for(r, h.user_id)) END AS people
+            FROM (SELECT request_id, notified_user_ids FROM request_reminders WHERE due_at <= now() ORDER BY due_at LIMIT ?) AS taken
             JOIN access_requests r ON r.id = taken.request_id),
         postponed AS (
             UPDATE request_reminders m SET due_at = greatest(m.due_at, now() + interval '1 minute')
@@ -54,8 +54,8 @@ QList<QUuid> reminders::takeList(Transaction &tx, const RequestViewer &person)
             SELECT r.id, r.expires_at FROM access_requests r
             WHERE r.id = ANY (ARRAY(SELECT jsonb_array_elements_text(:inbox::jsonb)::uuid)) AND sb_waits_for(r, :user_id::uuid)),
         noted AS (
-            UPDATE request_reminders SET reminded_user_ids = reminded_user_ids || :user_id
-            WHERE request_id IN (SELECT id FROM waiting) AND :user_id <> ALL (reminded_user_ids))
+            UPDATE request_reminders SET notified_user_ids = notified_user_ids || :user_id
+            WHERE request_id IN (SELECT id FROM waiting) AND :user_id <> ALL (notified_user_ids))
         SELECT id FROM waiting ORDER BY expires_at, id)"_s;
 
     tx.query(awaitTurn);

@@ -51,7 +51,7 @@ int watch_messages::queueDueLists(Transaction &tx)
             FROM judged j WHERE w.environment_id = j.environment_id AND (j.is_to_tell OR w.told <> j.told)),
         queued AS (
             INSERT INTO notification_outbox (event, report, channel)
-            SELECT 'secrets_due', sb_watch_summary(environment_id, secrets) || rest, jsonb_array_elements_text(notification_channels)
+            SELECT 'secrets_due', sb_watch_details(environment_id, secrets) || rest, jsonb_array_elements_text(notification_channels)
             FROM judged WHERE is_to_tell)
         SELECT count(*) AS how_many FROM judged WHERE is_to_tell)"_s;
 
@@ -83,7 +83,7 @@ bool watch_messages::queueOutsideChanges(Transaction &tx)
             GROUP BY environment_id),
         queued AS (
             INSERT INTO notification_outbox (event, report, channel)
-            SELECT 'changed_outside', sb_watch_summary(environment_id, s.secrets) || jsonb_build_object('secret_count', s.secret_count),
+            SELECT 'changed_outside', sb_watch_details(environment_id, s.secrets) || jsonb_build_object('secret_count', s.secret_count),
                    jsonb_array_elements_text(w.notification_channels)
             FROM summed s JOIN environment_watches w USING (environment_id) WHERE w.outside_changes)
         SELECT FROM ended)"_s;

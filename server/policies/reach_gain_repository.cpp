@@ -12,7 +12,7 @@ namespace {
 /// gains nothing unless it names a mount, because it already covered their targets in every mount.
 const QString listGains = uR"(
     WITH defaults (store, mount, since) AS (
-        SELECT nullif(st.name, ''), st.default_mount, st.default_mount_since FROM stores st
+        SELECT st.name, st.default_mount, st.default_mount_since FROM stores st
         WHERE st.default_mount_since > now() - interval '30 days'
           AND EXISTS (SELECT FROM secrets s WHERE s.provider_type = st.provider_type AND s.first_seen_at < st.default_mount_since
                                               AND (s.store_id = st.id) IS NOT FALSE)),

@@ -2,8 +2,6 @@
 
 #include "server/platform/common/selector_keys.h"
 
-#include <algorithm>
-
 namespace sb::domain {
 
 ScopeTarget placeIn(const StoreFacts &store, Location sent)
@@ -18,26 +16,35 @@ ScopeTarget placeIn(const StoreFacts &store, Location sent)
 }
 
 std::vector<EnvironmentClaim> claimsForStore(const ScopeTarget &bare,
-                                             std::vector<EnvironmentClaim> claims,
-                                             const QStringList &unknownNames)
+                                             std::vector<EnvironmentClaim> claims)
 {
     std::erase_if(claims, [&](const EnvironmentClaim &claim) {
         const auto &name = claim.target.clusterName;
-        return bare.storeId && name && !bare.storeNames.contains(*name) &&
-               !unknownNames.contains(*name);
+        return bare.storeId && name && !bare.storeNames.contains(*name);
     });
     return claims;
 }
 
-bool missesTarget(const ScopeTarget &bare, const std::vector<EnvironmentClaim> &claims,
-                  const QStringList &unknownNames)
+std::vector<ScopeTarget> placesOfMissedTargets(const ScopeTarget &bare,
+                                               const std::vector<EnvironmentClaim> &claims,
+                                               const QStringList &unknownNames)
 {
+    std::vector<ScopeTarget> places;
     if (unknownNames.isEmpty())
-        return false;
-    const auto places = candidatePlaces(bare.location, claims);
-    return std::ranges::any_of(places, [&](const ScopeTarget &place) {
-        return unknownNames.contains(place.location.clusterName.value_or(QString()));
-    });
+        return places;
+    const EnvironmentClaim *winner = winningClaim(claims, bare.location);
+    for (const EnvironmentClaim &claim : claims) {
+        Location named = bare.location;
+        named.clusterName = claim.target.clusterName;
+        if (!named.kvMount)
+            named.kvMount = claim.target.kvMount;
+        if (named.clusterName && unknownNames.contains(*named.clusterName) &&
+            targetMatches(claim.target, named) &&
+            (!winner || isMorePrecise(claim.target, winner->target)))
+            places.push_back(
+                claimedPlace({.location = named, .isDefaultMount = bare.isDefaultMount}, {claim}));
+    }
+    return places;
 }
 
 bool missesStoreNameOfPolicy(const ScopeTarget &bare, const api::Policy &policy)

@@ -145,7 +145,7 @@ bool environments::differOnlyInStoreNames(Transaction &tx, std::vector<Environme
     std::erase_if(before,
                   [&](const EnvironmentTarget &target) { return std::erase(after, target) > 0; });
     for (EnvironmentTarget &target : before) {
-        // Treat a missing store name as the empty alias, which a formerly unnamed store has. We
+        // Treat a missing store name as the empty alias, which the store `default` has. We
         // don't do this for `after`, because removing the name from a target extends it to other
         // stores.
         target.clusterName = target.clusterName.value_or(QString());

@@ -109,6 +109,9 @@ public:
             std::ranges::find(m_stores, request.storeId.value_or(QUuid()), &api::NamedStore::id);
         if (store != m_stores.end())
             setStoreNames(request, QStringList{store->name} + store->aliases);
+        // The list leaves out a store that awaits its first agent.
+        else if (request.storeId && request.clusterName)
+            request.storeNames = QStringList{*request.clusterName};
         request.secretName = m_names.nameOf(domain::placeOf(request).location, request.storeId);
     }
 

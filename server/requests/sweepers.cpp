@@ -1,6 +1,5 @@
 #include "server/requests/sweepers.h"
 
-#include "server/requests/submit/late_placement.h"
 #include "server/requests/values/database_user_removal.h"
 
 #include <algorithm>
@@ -36,18 +35,6 @@ void addDatabaseUserSweeper(Sweepers &sweepers, const services::UnitOfWork &unit
                         [&unitOfWork](const auto &system, int max) {
                             return services::queueDueRemovals(unitOfWork, system, max);
                         });
-}
-
-void addPlacementSweeper(Sweepers &sweepers, const services::UnitOfWork &unitOfWork,
-                         std::optional<std::chrono::milliseconds> discoverInterval)
-{
-    // The maximum delay before voters see the store of a request that was waiting for one.
-    constexpr std::chrono::milliseconds interval{5000};
-    sweepers.add(u"requests-placed"_s, std::min(interval, discoverInterval.value_or(interval)),
-                 [&unitOfWork] {
-                     return Swept{.changed =
-                                      services::placeWaitingRequests(unitOfWork, systemCall())};
-                 });
 }
 
 } // namespace sb::sweepers

@@ -13,10 +13,6 @@ void addRequestSweepers(Sweepers &sweepers, const services::RequestExpiry &expir
                         std::chrono::milliseconds requestInterval,
                         std::chrono::milliseconds wrapInterval);
 
-/// Assigns a store to requests that are waiting for one. Runs at the same interval as the store
-/// sweeper.
-void addPlacementSweeper(Sweepers &sweepers, const services::UnitOfWork &unitOfWork,
-                         std::optional<std::chrono::milliseconds> discoverInterval);
 /// Queues removal jobs for temporary database users that have ended, and requeues failed ones.
 void addDatabaseUserSweeper(Sweepers &sweepers, const services::UnitOfWork &unitOfWork,
                             std::chrono::milliseconds jobInterval);

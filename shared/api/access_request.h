@@ -251,7 +251,7 @@ struct AccessRequest
     /// The store name that voters see. As long as no such store exists, this is the name that the
     /// requester typed.
     std::optional<QString> clusterName = {};
-    /// The request is for the unnamed store.
+    /// The request has no `clusterName`, and is for the store that is or once was `default`.
     std::optional<bool> unnamedStore = {};
     /// Unset while the request has no store.
     std::optional<QUuid> storeId = {};

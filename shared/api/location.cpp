@@ -2,7 +2,15 @@
 
 #include "shared/api/provider_types.h"
 
+#include <QRegularExpression>
+
 namespace sb::api {
+
+bool isDefaultStore(const QString &name)
+{
+    static const QRegularExpression names(QStringLiteral(R"(\Adefault(-[0-9]+)?\z)"));
+    return names.match(name).hasMatch();
+}
 
 Location locationOf(const QString &providerType, const QString &clusterName,
                     const QJsonObject &providerConfig, const QString &secretRef)

@@ -29,6 +29,14 @@ struct Location
     }
 };
 
+/// The store of agents that report no name, and of requests that name none while their type has no
+/// store.
+inline constexpr QLatin1StringView defaultStore{"default"};
+
+/// True for `defaultStore`, and for the variants such as `default-2` that an upgrade uses if that
+/// name is taken. The same rule as sb_is_default_store.
+[[nodiscard]] bool isDefaultStore(const QString &name);
+
 /// Resolves a secret's name to its location, using the options in `target_provider_config`. The
 /// server, agents and clients must all agree on the result, or a lock would be ineffective. Nothing
 /// is validated: an empty store name or option counts as absent, and so does an option that the

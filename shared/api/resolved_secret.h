@@ -9,8 +9,6 @@ struct ResolvedSecret
 {
     /// The name as the server prints it.
     QString secretName = {};
-    /// If the location has no store name, it refers to the unnamed store, and a request for it sets
-    /// `unnamed_store`.
     Location location = {};
     /// The environment that claims the secret, if the caller may request or list the secret.
     std::optional<QUuid> projectId = {};

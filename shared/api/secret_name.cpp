@@ -202,7 +202,10 @@ const NamedStore *SecretNames::storeAt(const Location &location) const
 
 NameParts SecretNames::longPartsOf(const Location &location, const NamedStore *store) const
 {
-    const QString name = store ? store->name : location.clusterName.value_or(QString());
+    QString name = store ? store->name : location.clusterName.value_or(QString());
+    // Every type can have a store called `default`, so its type identifies it better than its name.
+    if (store && name == defaultStore && store->aliases.contains(QString()))
+        name.clear();
     NameParts parts{.store = name.isEmpty() ? location.providerType : name,
                     .mount = isEmpty(location.kvMount) ? std::nullopt : location.kvMount,
                     .path = location.effectiveRef};
@@ -222,8 +225,8 @@ QString SecretNames::nameOf(const Location &location) const
     NameParts parts = longPartsOf(location, store);
     if (store && parts.mount == store->defaultMount)
         parts.mount.reset();
-    if (store ? m_currentCount == 1 && !store->isForgotten
-              : m_stores.empty() && isEmpty(location.clusterName))
+    const bool isInDefault = isEmpty(location.clusterName) || *location.clusterName == defaultStore;
+    if (store ? m_currentCount == 1 && !store->isForgotten : m_stores.empty() && isInDefault)
         parts.store.reset();
     return writeSecretName(parts);
 }

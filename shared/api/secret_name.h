@@ -18,7 +18,7 @@ struct NameParts
     /// Only set for `TYPE/STORE:`.
     QString providerType = {};
     /// A store's name or alias. Without `providerType`, it may also be a store type. With
-    /// `providerType`, an empty string means the unnamed store.
+    /// `providerType`, an empty string means the store with the empty alias.
     std::optional<QString> store = {};
     std::optional<QString> mount = {};
     QString path = {};
@@ -40,7 +40,7 @@ struct NamedStore
     QUuid id = {};
     QString providerType = {};
     QString name = {};
-    /// An empty alias means that the store was once unnamed.
+    /// An empty alias means that the store is or once was `default`.
     QStringList aliases = {};
     /// Empty while it is not known.
     QString defaultMount = {};
@@ -77,7 +77,7 @@ public:
     explicit SecretNames(std::vector<NamedStore> stores = {});
 
     /// Returns the display name. The location may refer to its store by an alias. A location
-    /// without a store means the unnamed store, and one without a mount means the default mount.
+    /// without a store means the store `default`, and one without a mount means the default mount.
     [[nodiscard]] QString nameOf(const Location &location) const;
     /// Returns the display name for a request, whose location has the name that the store had at
     /// the time. `storeId` is unset while the request has no store.

@@ -59,7 +59,7 @@ struct Store
     QString providerType = {};
     /// The `cluster_name` of its requests and secrets. Empty for a store without a name.
     QString name = {};
-    /// Former names that still refer to this store. An empty alias means that it was once unnamed.
+    /// Former names that still refer to this store. The store `default` has an empty alias.
     QStringList aliases = {};
     /// Describes any problem with the name, and how to fix it.
     QString nameNote = {};

@@ -1,5 +1,6 @@
 #include "shared/api/store_names.h"
 
+#include "shared/api/location.h"
 #include "shared/core/wording.h"
 
 #include <algorithm>
@@ -35,8 +36,9 @@ QStringList storeNameWarnings(const std::vector<Agent> &agents)
         const QStringList clusters = clustersInScope(agent);
         for (const AgentStore &store : agent.stores) {
             const bool isNamedByScope = store.clusterName.isEmpty() && clusters.size() == 1;
-            agentNames[store.providerType][isNamedByScope ? clusters.first() : store.clusterName]
-                .append(agent.name);
+            const QString name = isNamedByScope ? clusters.first() : store.clusterName;
+            agentNames[store.providerType][name.isEmpty() ? QString(defaultStore) : name].append(
+                agent.name);
             if (clusters.isEmpty() && std::ranges::count(agent.stores, store.providerType,
                                                          &AgentStore::providerType) == 1)
                 unclearTypes.insert(store.providerType);
@@ -46,9 +48,7 @@ QStringList storeNameWarnings(const std::vector<Agent> &agents)
     for (const QString &type : unclearTypes) {
         QStringList stores;
         for (const auto &[name, ofStore] : agentNames[type])
-            stores.append(
-                u"%1 (%2)"_s.arg(name.isEmpty() ? u"an unnamed store"_s : core::quoted(name),
-                                 ofStore.join(u", "_s)));
+            stores.append(u"%1 (%2)"_s.arg(core::quoted(name), ofStore.join(u", "_s)));
         if (stores.size() > 1)
             warnings.append(
                 u"The %1 agents report %2 stores: %3. Use the same SB_CLUSTER_NAME for all agents "

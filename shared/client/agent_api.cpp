@@ -185,8 +185,6 @@ void writeStores(JsonWriter &json, const std::vector<ServedStore> &stores)
             .fieldIfPresent(u"cluster_name", store.cluster)
             .fieldIfPresent(u"trouble", store.trouble)
             .fieldIfPresent(u"default_mount", store.defaultMount);
-        if (store.servesScope)
-            json.field(u"serves_scope", true);
         if (store.paused != Paused::None)
             json.field(u"paused", store.paused == Paused::All ? u"all"_s : u"patches"_s);
         json.endObject();

@@ -72,9 +72,6 @@ struct ServedStore
     QString type = {};
     /// If empty, the store serves every cluster in the agent's scope.
     QString cluster = {};
-    /// True if the store also serves every cluster in the agent's scope that has no store of its
-    /// own.
-    bool servesScope = false;
     Paused paused = Paused::None;
     /// Why the store isn't working. Reported in heartbeats.
     QString trouble = {};

@@ -1,9 +1,6 @@
 #include "shared/client/inventory_api.h"
 
 #include "shared/client/typed_method.h"
-#include "shared/core/uuid_text.h"
-
-#include <algorithm>
 
 namespace sb::client {
 
@@ -57,15 +54,7 @@ ApiCall discoveryCall(const QString &provider, const QString &clusterName, const
 
 ApiCall storeDiscoveryCall(const api::Store &store, const KeyText &key)
 {
-    if (!store.name.isEmpty() || store.agents.empty())
-        return discoveryCall(store.providerType, store.name, {}, key);
-    // The store is unnamed, so target one of its agents. Otherwise, another store's agent could
-    // claim the job.
-    const auto working = std::ranges::find_if(store.agents, [](const api::StoreAgent &agent) {
-        return agent.status == api::AgentStatus::Active && agent.trouble.isEmpty();
-    });
-    const QUuid agent = working == store.agents.end() ? store.agents.front().id : working->id;
-    return discoveryCall(store.providerType, {}, core::toText(agent), key);
+    return discoveryCall(store.providerType, store.name, {}, key);
 }
 
 } // namespace

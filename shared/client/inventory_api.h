@@ -60,7 +60,7 @@ public:
     /// Creates a discovery job for the given provider and store name, and returns its ID. If the
     /// store name is empty, agents of any store may run the job.
     const Method<QUuid, QString, QString, KeyText> discover;
-    /// Like `discover`, but for exactly this store, even if it's unnamed.
+    /// Like `discover`, but for exactly this store.
     const Method<QUuid, api::Store, KeyText> discoverStore;
 
     /// Resolves a typed name to a secret. If there is a lock file, verify the response with

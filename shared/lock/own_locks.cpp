@@ -71,6 +71,15 @@ bool mayMean(const api::Location &typed, const api::Location &where)
             hasMountInFront);
 }
 
+/// Returns `typed` with the store name that the lock file has for `where`, if `typed` names no
+/// store. The same goes for the store `default`, which has no name in a lock file.
+api::Location withStoreOf(const api::Location &where, api::Location typed)
+{
+    if (!typed.clusterName || (!where.clusterName && api::isDefaultStore(*typed.clusterName)))
+        typed.clusterName = where.clusterName;
+    return typed;
+}
+
 /// True if any of the readings could be in the place. A lock file uses the agent's name for a
 /// store. If the agent's store is unnamed, the server may print any name for it, so we ignore the
 /// store in that case.
@@ -273,10 +282,9 @@ Result<std::optional<LockedSecret>> findLock(const OwnLocks &locks,
     QStringList names;
     for (const LockFile &file : locks) {
         for (const Place &place : file.places) {
-            if (!place.isLocked() || !mayMean(typed, place.where))
+            api::Location secret = withStoreOf(place.where, typed);
+            if (!place.isLocked() || !mayMean(secret, place.where))
                 continue;
-            api::Location secret = typed;
-            secret.clusterName = typed.clusterName ? typed.clusterName : place.where.clusterName;
             secret.kvMount = typed.kvMount ? typed.kvMount : place.where.kvMount;
             names.append(placeText(place.where));
             if (file.placeOf(secret) == &place)

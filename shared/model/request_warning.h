@@ -20,10 +20,7 @@ struct KnownWarning
 inline constexpr auto knownWarnings = std::to_array<KnownWarning>({
     {u"no_live_agent", u"info", u"No online agent can handle this request."},
     {u"no_agent_for_store", u"danger",
-     u"No agent is allowed to handle this request. Either the store name is misspelt or missing, "
-     u"or the store has no agent yet."},
-    {u"store_has_no_name", u"danger",
-     u"This request will go to the unnamed store because its store name does not match any store."},
+     u"No agent is allowed to handle this request, because its store has no agent."},
     {u"earlier_change_waits", u"info",
      u"An earlier change to this secret has not been written yet. This request will run after it."},
     {u"read_before_change", u"warning",

@@ -15,8 +15,7 @@ private:
     static Stores storesWith(const QString &name)
     {
         Stores stores;
-        stores.emplace(u"vault"_s,
-                       Store{.type = u"vault"_s, .cluster = name, .servesScope = !name.isEmpty()});
+        stores.emplace(u"vault"_s, Store{.type = u"vault"_s, .cluster = name});
         stores.emplace(u"vault/us"_s, Store{.type = u"vault"_s, .cluster = u"us"_s});
         stores.emplace(u"file/ap"_s, Store{.type = u"file"_s, .cluster = u"ap"_s});
         return stores;
@@ -39,7 +38,7 @@ private Q_SLOTS:
         const QString vault = u"vault"_s;
         row("its name", eu, vault, u"us"_s, u"vault/us"_s);
         row("the name of the other one", eu, vault, eu, vault);
-        row("another cluster of the scope", eu, vault, u"ap"_s, vault);
+        row("an unknown name", eu, vault, u"ap"_s, none);
         row("no cluster, and two stores", eu, vault, none, none);
         row("a store without a name", none, vault, u"ap"_s, vault);
         row("no cluster, and a store without a name", none, vault, none, vault);

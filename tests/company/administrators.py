@@ -4,7 +4,7 @@ from dataclasses import dataclass, replace
 
 from agents import SETUPS, Agent
 from company import SHARED_REFS
-from model import DEFAULT_MOUNT, LABELS
+from model import DEFAULT_MOUNT, LABELS, model_name
 from steps import Step, count, options
 
 
@@ -33,9 +33,13 @@ class AddAgent(Step):
         # An agent without `stores` tells no default mount.
         return store.name != "" and (self.setup != "without stores" or model.type == "file")
 
+    def has_siblings(self, model):
+        own = "" if self.setup == "unnamed" else model.stores[self.store].name or self.store
+        return bool(model.known.keys() - {own})
+
     def run(self, company):
         model, store = company.model, company.model.stores[self.store]
-        agent = model.agents[self.agent] = Agent(company.server, company.folder, self.agent, store, SETUPS[self.setup])
+        agent = model.agents[self.agent] = Agent(company.server, company.folder, self.agent, store, SETUPS[self.setup], self.has_siblings(model))
         company.callback(agent.kill)
         agent.start()
         store.name = "" if self.setup == "unnamed" else agent.store_name
@@ -46,7 +50,9 @@ class AddAgent(Step):
 
     def text(self, model):
         setup, name = SETUPS[self.setup], model.stores[self.store].name or self.store
-        return (f"admin$ sbctl agent create {self.agent}{options(provider=model.type, cluster=setup.has_scope and name)}\n"
+        scope = setup.store_in_scope(name, self.has_siblings(model))
+        creation = f"sbctl agent create {self.agent} --provider {model.type} --store {scope}" if scope else f"POST /agents  # {self.agent}"
+        return (f"admin$ {creation}\n"
                 f"{self.store}$ {f'SB_CLUSTER_NAME={name} ' if setup.has_name else ''}sb-agent  # {self.agent}"
                 + ("" if setup.sends_stores else ", which sends no `stores`"))
 
@@ -95,9 +101,6 @@ class StartAgent(Step):
 def can_stray(model, agent, store, name):
     """Leaves out what the server cannot notice, as SECURITY.md says. `store` is the one whose machine runs the agent under `name`."""
     if agent.is_revoked or not agent.setup.sends_stores or store.is_away or name == (agent.store_name if agent.setup.has_name else ""):
-        return False
-    # The only store takes its first name from its agents.
-    if list(model.known) == [""]:
         return False
     return store is agent.store or model.today(name) != agent.store.name
 
@@ -202,11 +205,11 @@ class RevokeAgent(Step):
 
 @dataclass
 class NameStore(Step):
-    """The agents of the store without a name come back with one. Where the store does not take that name, new agents make a second store."""
+    """The agents of `default` come back with a name. If it is the only store, it is renamed first. Otherwise, new agents make a second store."""
 
     @staticmethod
     def takes_name(model):
-        return list(model.known) == [""] and not any(agent.is_revoked for agent in model.agents.values() if agent.store is model.unnamed)
+        return list(model.known) == [""]
 
     def is_possible(self, model):
         store = model.unnamed
@@ -214,12 +217,14 @@ class NameStore(Step):
 
     def run(self, company):
         model, store = company.model, company.model.unnamed
+        if self.takes_name(model):
+            company.admin(f"PUT /stores/{company.store_id('')}/name", {"name": store.label})
         for agent in model.agents_of(store):
             agent.kill()
             agent.setup = SETUPS["unlimited"]
             if not self.takes_name(model):
                 company.admin(f"POST /agents/{agent.id}/revoke", {})
-                agent.create(f"{agent.name}-new")
+                agent.create(f"{agent.name}-new", has_siblings=True)
             agent.start()
         if self.takes_name(model):
             model.rename("", store.label)
@@ -232,13 +237,13 @@ class NameStore(Step):
                 secret.unnamed_page = secret.former_pages[-1]
             # Whatever name they have used, they stay with the store without one.
             for request in model.requests.values():
-                if (request.store or request.first_store) is store:
+                if request.store is store:
                     request.name = ""
         company.take_store_changes()
 
     def text(self, model):
         label = model.unnamed.label
-        how = "started again" if self.takes_name(model) else "revoked and created anew without --store"
+        how = "started again after the store was renamed" if self.takes_name(model) else f"revoked and created anew with --store {label}"
         return "\n".join(f"{label}$ SB_CLUSTER_NAME={label} sb-agent  # {agent.name}, {how}" for agent in model.agents_of(model.unnamed))
 
 
@@ -291,7 +296,7 @@ class MergeStores(Step):
 
     def run(self, company):
         model, store = company.model, company.model.unnamed
-        rows = {row["name"]: row for row in company.admin("GET /stores?with_forgotten=true")}
+        rows = {model_name(row["name"]): row for row in company.admin("GET /stores?with_forgotten=true")}
         former, served = rows[""], rows[store.name]
         if self.is_served_older:
             database, both = company.server.database, (former["id"], served["id"])
@@ -364,7 +369,7 @@ class ForgetStore(Step):
     def run(self, company):
         # The server may refuse, for example while a rule names the store.
         for row in company.admin("GET /stores"):
-            if row["name"] == self.name and not company.server.attempt("admin", f"DELETE /stores/{row['id']}")[1]:
+            if model_name(row["name"]) == self.name and not company.server.attempt("admin", f"DELETE /stores/{row['id']}")[1]:
                 store = company.model.known.pop(self.name)
                 if store.name == self.name:
                     store.turn_pages()
@@ -442,18 +447,8 @@ class SetPolicy(Step):
     match: str
     approvals: int
 
-    @staticmethod
-    def blocking(model):
-        return [match for match, _ in model.rules.policies if match.startswith("cluster_name=") and model.is_waiting_on_rules]
-
-    @staticmethod
-    def weight(model):
-        return 15 if SetPolicy.blocking(model) else 1
-
     @classmethod
     def draw(cls, dice):
-        if cls.blocking(dice.model):
-            return cls(dice.one_of(*cls.blocking(dice.model)), None)
         matches = [f"cluster_name={label}" for label in LABELS] + ["environment_type=prod", f"secret_ref_prefix={SHARED_REFS[1]}", "type=read"]
         return cls(dice.one_of(*matches), dice.one_of(None, 0, 1, 2))
 
@@ -485,17 +480,9 @@ class SetTarget(Step):
     """Says which store is production. With `name` None, the target is removed."""
     name: str
 
-    @staticmethod
-    def is_blocking(model):
-        return model.rules.production and model.is_waiting_on_rules
-
-    @staticmethod
-    def weight(model):
-        return 15 if SetTarget.is_blocking(model) else 1
-
     @classmethod
     def draw(cls, dice):
-        return cls(None if cls.is_blocking(dice.model) else dice.one_of("prod", "prod", "stage"))
+        return cls(dice.one_of("prod", "prod", "stage", None))
 
     def is_possible(self, model):
         return model.rules.production != self.name
@@ -516,17 +503,9 @@ class ToggleGrant(Step):
     """Lets Dana request in a store, or takes that back."""
     name: str
 
-    @staticmethod
-    def blocking(model):
-        return model.rules.grants if model.is_waiting_on_rules else ()
-
-    @staticmethod
-    def weight(model):
-        return 15 if ToggleGrant.blocking(model) else 1
-
     @classmethod
     def draw(cls, dice):
-        return cls(dice.one_of(*cls.blocking(dice.model) or ("dev", "stage")))
+        return cls(dice.one_of("dev", "stage"))
 
     def rules_after(self, model):
         return replace(model.rules, grants=tuple(sorted(set(model.rules.grants) ^ {self.name})))
@@ -541,12 +520,9 @@ class ToggleGrant(Step):
         company.model.rules = self.rules_after(company.model)
 
     def is_possible(self, model):
-        # What becomes of a request whose requester loses the grant is the subject of other tests, unless that gives it its store.
-        after = replace(model, rules=self.rules_after(model))
-
+        # What becomes of a request whose requester loses the grant is the subject of other tests.
         def needs_grant(request):
-            gets_store = not (request.store or request.first_store) and after.store_called(request.name)
-            return request.person == "dana" and not request.is_revealed and (request.is_open or request.kind == "read") and not gets_store
+            return request.person == "dana" and not request.is_revealed and (request.is_open or request.kind == "read")
         return self.name not in model.rules.grants or not count(model, needs_grant)
 
     def text(self, model):

@@ -25,6 +25,12 @@ class Setup:
     has_scope: bool
     sends_stores: bool = True
 
+    def store_in_scope(self, name, has_siblings):
+        """Returns the store for which the agent is created. Only the agent of a type's only store can do without one."""
+        if self.has_scope or has_siblings:
+            return name if self.has_scope or self.has_name else "default"
+        return None
+
 
 SETUPS = {
     "named": Setup(has_name=True, has_scope=True),
@@ -113,12 +119,12 @@ class Line(ThreadingHTTPServer):
 
 
 class Agent:
-    def __init__(self, server, folder, name, store, setup):
+    def __init__(self, server, folder, name, store, setup, has_siblings=False):
         self.server, self.name, self.store, self.setup = server, name, store, setup
         self.files = f"{folder}/{name}"
         # It keeps this name when the store is renamed.
         self.store_name = store.name or store.label
-        self.create(name)
+        self.create(name, has_siblings)
         self.process = self.line = None
         self.is_revoked = False
         # It does not announce that it can delete.
@@ -128,8 +134,9 @@ class Agent:
         # A process with this agent's identity and wrong settings. Its `store` is the one that it really reaches.
         self.stray = None
 
-    def create(self, name):
-        scope = {"provider_type": self.store.type} | ({"cluster_name": self.store_name} if self.setup.has_scope else {})
+    def create(self, name, has_siblings):
+        store = self.setup.store_in_scope(self.store_name, has_siblings)
+        scope = {"provider_type": self.store.type} | ({"cluster_name": store} if store else {})
         created = self.server.ask("admin", "POST /agents", {"name": name, "scope": scope})
         self.id, self.secret = created["id"], created["agent_secret"]
 

@@ -6,7 +6,7 @@ from datetime import UTC, datetime, timedelta
 
 from harness import PASSWORD, Database
 from judge import Judge
-from model import DEFAULT_MOUNT, LABELS, MAX_AGE_DAYS, Model, Secret, Store, Version
+from model import DEFAULT_MOUNT, LABELS, MAX_AGE_DAYS, Model, Secret, Store, Version, model_name
 from server import CompanyServer
 from stores import BACKENDS, DAY
 
@@ -141,7 +141,7 @@ class Company(contextlib.ExitStack):
                 | ({"target_provider_config": {"kvMount": mount}} if mount else {}))
 
     def store_id(self, name):
-        return next(row["id"] for row in self.admin("GET /stores") if row["name"] == name)
+        return next(row["id"] for row in self.admin("GET /stores") if model_name(row["name"]) == name)
 
     def take_store_changes(self):
         """Follows each step that changes which stores and agents there are."""
@@ -160,9 +160,6 @@ class Company(contextlib.ExitStack):
         With `crash`, the agent of the first victim dies. `meanwhile` gets that request before its next claim.
         """
         agents = sorted((agent.stray or agent for agent in self.model.agents.values()), key=lambda agent: agent.store.label != first)
-        for request in self.model.requests.values():
-            if request.is_open and not request.store:
-                self.judge.check_status(request, self.status_of(request))
         is_busy = True
         while is_busy:
             is_busy = False
@@ -220,7 +217,7 @@ class Company(contextlib.ExitStack):
 
     def check_pages(self):
         """Returns the ID of each secret that the server lists."""
-        rows = {(row["cluster_name"], row.get("provider_config", {}).get("kvMount"), row["secret_ref"]): row
+        rows = {(model_name(row["cluster_name"]), row.get("provider_config", {}).get("kvMount"), row["secret_ref"]): row
                 for row in self.admin("GET /secrets")["items"]}
         ids = {}
         for secret in self.model.secrets:

@@ -5,7 +5,7 @@ import time
 from dataclasses import dataclass, replace
 from datetime import datetime
 
-from model import APPROVERS, MAX_AGE_DAYS, Age, Request, Secret, Store, Touch
+from model import APPROVERS, MAX_AGE_DAYS, Age, Request, Secret, Store, Touch, model_name
 
 PROMISES = {
     "store": "A request is carried out in the store that its voters saw, and an agent gets only the jobs of its store (S8).",
@@ -78,7 +78,7 @@ class Judge:
                 return
             if request.kind == "restore" and any(page.is_in_doubt or self.has_namesake(page, request.undone) for page in request.undone.secret.pages):
                 return
-            # Any name can have meant the store without one, and may belong to another store by now.
+            # The name may belong to another store by now.
             is_same = model.known.get(model.today(request.undone.name)) is request.undone.secret.store
             name = request.undone.name if is_same and request.undone.name else None
         elif request.typed == "":
@@ -103,20 +103,19 @@ class Judge:
 
     def submitted(self, request, response):
         model = self.model
-        shown = response["location"].get("cluster_name", "")
+        shown = model_name(response["location"]["cluster_name"])
         request.id, request.name, request.rules = response["id"], request.typed or shown, model.rules
         request.store, request.approvals = model.store_called(request.name), response["required_approvals"]
-        # Until a request has a store, rules see the name that was typed.
-        request.rule_name, request.warnings = model.rule_name(request.name) if request.store else request.name, response["warnings"]
+        request.rule_name, request.warnings = model.rule_name(request.name), response["warnings"]
         model.requests[request.label], request.submitted_at = request, next(self.turns)
         self.check(model.store_called(shown) is request.store, "store", f"Voters see {request} for “{shown}”.", request=request)
-        self.check(request.name or request.store or not model.known, "store",
-                   f"Voters see no store for {request}, although the server knows {', '.join(model.known)}.", request=request)
+        is_for_default = not request.name and not model.unnamed and (request.typed == "" or not model.known)
+        self.check(request.store or is_for_default, "store", f"{request} is accepted for the unknown store “{shown}”.", request=request)
         if request.undone and request.store:
             self.check(request.store is request.undone.secret.store, "store",
                        f"The undo of a change of {request.undone.secret} is accepted for {request.store.label}.", request=request)
         elif request.typed == "" and model.unnamed:
-            self.check(request.store is model.unnamed, "store", f"{request} is for the store without a name, but gets “{shown}”.", request=request)
+            self.check(request.store is model.unnamed, "store", f"{request} is for the default store, but gets “{shown}”.", request=request)
         elif request.store and not request.typed:
             self.check_choice(request)
         self.check(model.rules.covers(request.person, request.rule_name, request.mount), "workflow",
@@ -129,7 +128,6 @@ class Judge:
             self.take_target(request, response["target_version"])
         if request.undone:
             self.check_undo_is_allowed(request, request.undone)
-        model.note_half(request)
         self.take_status(request, response)
 
     def take_target(self, request, shown):
@@ -150,9 +148,6 @@ class Judge:
             self.check(not (delete in known and undone in known), "stays deleted", f"{request} is accepted after {delete}.", request=request)
 
     def check_choice(self, request):
-        # Requests without a name have always gone to this store.
-        if next(iter(self.model.known)) == "" and request.store is self.model.unnamed:
-            return
         for other in self.model.known_stores:
             secret = other.secret(request.mount, request.ref)
             if other is not request.store and request.rules.covers(request.person, self.model.rule_name(other.name), request.mount):
@@ -253,19 +248,19 @@ class Judge:
 
     def strayed(self, stray, names):
         """`names` are those of the server's stores, after an agent has started with wrong settings."""
-        new = sorted(set(names) - set(self.model.known))
+        new = sorted(set(map(model_name, names)) - set(self.model.known))
         self.check(not new, "names", f"The agent {stray.name} has made {stray.store.label} a further store: {new}.", store=stray.store)
 
     def handed_out(self, request, agent):
         """The server has given the job of this request to this agent."""
-        model, store, facts = self.model, agent.store, {"request": request, "store": agent.store}
+        store, facts = agent.store, {"request": request, "store": agent.store}
         self.check(not (request.needs_ability and agent.is_old), "old programs", f"The old agent {agent.name} gets {request}.", **facts)
         request.is_claimed, request.reached = True, store.secret(request.mount, request.ref)
         self.check(request.is_due, "effect", f"An agent gets {request}, which is {request.status} and not due.", **facts)
-        self.check(store is (request.store or request.first_store), "store",
+        self.check(store is request.store, "store",
                    f"Voters saw {request} for “{request.name}”, but an agent of {store.label} gets it.", **facts)
         self.check(not request.undone or request.undone.secret.store is store, "store", f"An agent of {store.label} gets {request}.", **facts)
-        name = request.rule_name if request.store else model.rule_name(store.name)
+        name = request.rule_name
         self.check(request.rules.covers(request.person, name, request.mount) and len(request.voters) >= request.rules.approvals(request, name),
                    "workflow", f"An agent of {store.label} gets {request}, which lacks the grant or the approvals for that store.", **facts)
 
@@ -348,7 +343,7 @@ class Judge:
 
     def check_order(self, request, secret):
         for other in sorted(self.earlier_changes(request), key=lambda each: each.turn):
-            store = other.store or other.first_store
+            store = other.store
             if not store or store.secret(other.mount, other.ref) is not secret:
                 continue
             # A read waits neither for a job that no agent can take, nor for the changes behind that job.
@@ -382,7 +377,7 @@ class Judge:
         for request in self.model.requests.values():
             name = self.model.today(request.name)
             store = self.model.known.get(name)
-            if request.is_due and store and store is (request.store or request.first_store) and store.name == name and not store.is_away:
+            if request.is_due and store and store is request.store and store.name == name and not store.is_away:
                 if any(each.needs_ability for each in [request, *self.earlier_changes(request)]) and not self.model.has_able_agent(store):
                     continue
                 self.check(not any(agent.is_running for agent in self.model.agents_of(store)), "progress",
@@ -391,8 +386,8 @@ class Judge:
     # What the server shows
 
     def check_status(self, request, status):
-        # The server may fail a request that has no store yet, when one appears. It fails an overtaken one in place of a claim.
-        if request.is_open and status == "failed" and (not request.store or self.model.is_overtaken(request)):
+        # The server fails an overtaken request in place of a claim.
+        if request.is_open and status == "failed" and self.model.is_overtaken(request):
             request.status = status
         self.check(status == request.status, "effect", f"{request} is {status}, not {request.status}.", request=request)
 

@@ -26,24 +26,17 @@ REPAIRED = [
     # Name of revoked agent leads to unnamed store.
     ("vault", [*UNNAMED_AND_DEV, RevokeAgent("d"), Read("r", "dev"), Approve("r"), Work()]),
     # Unknown name leads to unnamed store.
-    ("vault", [AddAgent("p", "prod", "unnamed"), SetTarget("prod"), Read("r", "prdo"), Approve("r"), Work()]),
-    # Once the rule for its name was removed, a waiting request ran in the unnamed store, with the workflow or the grant of that name.
-    ("vault", [AddAgent("p", "prod", "unnamed"), SetPolicy("cluster_name=dev", 0), Read("r", "dev"), SetPolicy("cluster_name=dev", None),
-               Read("s", None), Approve("s"), Work()]),
-    ("vault", [AddAgent("p", "prod", "unnamed"), SetTarget("dev"), SetPolicy("environment_type=prod", 0), Read("r", "dev"), SetTarget(None),
-               Read("s", None), Approve("s"), Work()]),
-    ("vault", [AddAgent("p", "prod", "unnamed"), ToggleGrant("dev"), Read("r", "dev", person="dana"), Approve("r"), ToggleGrant("dev"),
-               Read("s", None), Approve("s"), Work()]),
+    ("vault", [AddAgent("p", "prod", "unnamed"), SetTarget("prod"), Read("r", "prdo"), Work()]),
     # Name that no agent sends leads to unnamed store.
     ("vault", [AddAgent("p", "prod", "named by scope"), AddAgent("d", "dev", "unnamed"), Read("r", "prod"), Approve("r"), Work(first="dev")]),
     # Request without name goes to the only store with an agent.
-    ("vault", [*UNNAMED_AND_DEV, Read("r", None), Approve("r"), RevokeAgent("p"), Work()]),
+    ("vault", [*UNNAMED_AND_DEV, Read("r", ""), Approve("r"), RevokeAgent("p"), Work()]),
     # Agent without stores gets jobs of unnamed store.
-    ("file", [AddAgent("d", "dev", "unnamed"), AddAgent("p", "prod", "without stores"), Read("r", None), Approve("r"), Work(first="prod")]),
+    ("file", [AddAgent("d", "dev", "unnamed"), AddAgent("p", "prod", "without stores"), Read("r", ""), Approve("r"), Work(first="prod")]),
     # Request from before the first store goes to a later unnamed one.
     ("vault", [Read("r", None), Approve("r"), AddAgent("d", "dev"), AddAgent("p", "prod", "unnamed"), Work(first="prod")]),
     # Request from before the first store escapes its rules.
-    ("vault", [SetPolicy("cluster_name=prod", 2), Read("r", None), Approve("r"), AddAgent("p", "prod"), Read("s", "prod"), Approve("s"), Work()]),
+    ("vault", [SetPolicy("cluster_name=prod", 2), Read("r", None), AddAgent("p", "prod"), Read("s", "prod"), Approve("s"), Work()]),
     # Agent named by scope gets no job once another sends the name.
     ("vault", [AddAgent("p", "prod", "named by scope"), AddAgent("q", "prod"), KillAgent("q"), Read("r", "prod"), Approve("r"), Work()]),
     # Request without name gets no store while none has an agent.
@@ -51,7 +44,7 @@ REPAIRED = [
     # Agent without stores counts as an unnamed store.
     ("file", [AddAgent("p", "prod", "without stores"), Read("r", None)]),
     # Undo for unnamed store without agent goes to another.
-    ("vault", [*UNNAMED_AND_DEV, Change("r", None), Approve("r"), Work(), RevokeAgent("p"), Undo("u", "r")]),
+    ("vault", [*UNNAMED_AND_DEV, Change("r", ""), Approve("r"), Work(), RevokeAgent("p"), Undo("u", "r")]),
     # Revoked agent beside unnamed store moves requests without name.
     ("vault", [AddAgent("d", "dev", "unnamed"), AddAgent("p", "prod"), Discover("dev"), Discover("prod"), RevokeAgent("p"), Read("r", None)]),
     # New unnamed store takes over requests without name.
@@ -77,19 +70,16 @@ REPAIRED = [
     # Request from before the naming counts for another store.
     ("vault", [AddAgent("p", "prod", "unnamed"), Read("r", None), Approve("r"), NameStore(), Work()]),
     # Other name of unnamed store gets secrets of its own.
-    ("vault", [AddAgent("p", "prod", "unnamed"), Change("r", "dev"), Approve("r"), Work()]),
+    ("vault", [AddAgent("p", "prod", "unnamed"), Change("r", "dev"), Work()]),
     # Secrets of forgotten unnamed store move to the last store.
     ("vault", [*UNNAMED_AND_DEV, Discover("prod"), RevokeAgent("p"), ForgetStore(""), Discover("dev")]),
     # The store without a name could not be chosen beside an older one.
     ("vault", [AddAgent("p", "prod"), AddAgent("d", "dev", "unnamed"), Discover("prod"), Discover("dev"), Read("r", ""), Approve("r"), Work()]),
     # A store that came back with a name lost its history and its waiting requests.
-    *[("vault", [*UNNAMED_AND_DEV, Discover("prod"), Change("c", None), Approve("c"), Work(), Change("w", None), Approve("w"), NameStore(),
+    *[("vault", [*UNNAMED_AND_DEV, Discover("prod"), Change("c", ""), Approve("c"), Work(), Change("w", ""), Approve("w"), NameStore(),
                  Discover("prod"), MergeStores(is_served_older), Work()]) for is_served_older in (False, True)],
     # A forgotten store without a name could not be merged. Its waiting request must not pass the rules that it gets.
-    ("vault", [*UNNAMED_AND_DEV, Read("r", None), Approve("r"), NameStore(), SetPolicy("cluster_name=prod", 2), ForgetStore(""), MergeStores()]),
-    # The judge did not know that a misspelt name can mean the half without a name, whose requests wait for the merge.
-    ("vault", [*UNNAMED_AND_DEV, NameStore(), RevokeAgent("p"), RevokeAgent("d"), ForgetStore("prod"), ForgetStore("dev"), Change("c", "prdo"),
-               Approve("c"), AddAgent("q", "prod"), Read("r", "prod"), Approve("r"), Work()]),
+    ("vault", [*UNNAMED_AND_DEV, Read("r", ""), Approve("r"), NameStore(), SetPolicy("cluster_name=prod", 2), ForgetStore(""), MergeStores()]),
     # The judge held a target against a merged request, although the target had moved to another store.
     ("vault", [*UNNAMED_AND_DEV, NameStore(), SetTarget("prod"), SetPolicy("environment_type=prod", 2), Read("r", ""), SetTarget("stage"),
                MergeStores(), Approve("r"), Work()]),
@@ -111,7 +101,7 @@ REPAIRED = [
     # A rename dropped the rules of a store.
     ("vault", [AddAgent("p", "prod"), Discover("prod"), SetPolicy("cluster_name=prod", 2), Change("c", "prod"), RenameStore("prod"),
                Read("r", "prod-eu"), Approve("c"), Approve("r"), Work(), RevokeAgent("p"), SetPolicy("cluster_name=prod", None), DropAlias("prod"),
-               AddAgent("q", "prod"), Read("s", "prod"), Approve("s"), Work()]),
+               AddAgent("q", "prod"), Read("t", "prod"), Read("s", "prod-eu"), Approve("s"), Work()]),
     # Secret created again with the same number went unnoticed.
     ("vault", [AddAgent("p", "prod"), Discover("prod"), ByHand("prod", "create again"), Discover("prod")]),
     # Undo kept age and due date of the undone value.
@@ -121,7 +111,7 @@ REPAIRED = [
     # Removal kept the age from before a change by hand.
     ("vault", [AddAgent("p", "prod"), Discover("prod"), ByHand("prod", "write"), Change("r", "prod", removes=True), Approve("r"), Work()]),
     # After a merge, the version of a removal counted as a new value.
-    ("vault", [*UNNAMED_AND_DEV, Discover("prod"), Change("r", None, removes=True), Approve("r"), Work(), NameStore(), Discover("prod"),
+    ("vault", [*UNNAMED_AND_DEV, Discover("prod"), Change("r", "", removes=True), Approve("r"), Work(), NameStore(), Discover("prod"),
                MergeStores()]),
     # A merge forgot what had been listed, so a secret that somebody had created by hand went unreported.
     ("file", [*UNNAMED_AND_DEV, Discover("prod"), ByHand("prod", "write", ref="shop/new"), NameStore(), MergeStores(), Discover("prod")]),
@@ -135,7 +125,7 @@ REPAIRED = [
     # A waiting change overwrote a newer value, whether from a request, from the store, or from the other half of a merged store.
     *[(store_type, [AddAgent("p", "prod"), Change("r", "prod"), *newer, Approve("r"), Work()]) for store_type in ("vault", "file")
       for newer in ([Change("s", "prod"), Approve("s")], [ByHand("prod", "write")])],
-    ("vault", [*UNNAMED_AND_DEV, Discover("prod"), Change("w", None), Approve("w"), NameStore(), Change("c", "prod"), Approve("c"), Work(),
+    ("vault", [*UNNAMED_AND_DEV, Discover("prod"), Change("w", ""), Approve("w"), NameStore(), Change("c", "prod"), Approve("c"), Work(),
                MergeStores(), Work()]),
     # A target for the alias of a forgotten store did not match a request for that alias.
     ("vault", [AddAgent("p", "prod"), SetPolicy("environment_type=prod", 2), RevokeAgent("p"), RenameStore("prod"), ForgetStore("prod-eu"),

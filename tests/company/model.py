@@ -11,6 +11,11 @@ MAX_AGE_DAYS = 90
 APPROVERS = ("ann", "ben", "paul")
 
 
+def model_name(name):
+    """The model calls the store `default` "", as its agents do."""
+    return "" if name == "default" else name
+
+
 @dataclass(eq=False)
 class Version:
     """One write of a secret. An undo or a removal makes a new version of an old value, so `age` need not be that of the value."""
@@ -238,7 +243,7 @@ class Secret:
 
 @dataclass(eq=False)
 class Store:
-    """`label` is what people call the store. `name` is the server's: the label or a new name, "" for none, or None before the first agent."""
+    """`label` is what people call the store. `name` is the server's: the label or a new name, "" for `default`, or None before the first agent."""
     type: str
     label: str
     backend: object
@@ -263,7 +268,7 @@ class Store:
 
 @dataclass(frozen=True)
 class Rules:
-    """A request keeps the rules of its submission, unless its name comes to mean a store that does not have that name."""
+    """A request keeps the rules of its submission."""
     # Pairs of a match such as "type=read" and a number of approvals. The last that matches wins.
     policies: tuple = ()
     # The name of the store whose secrets belong to the environment for production.
@@ -303,14 +308,12 @@ class Request:
     undone: "Request" = None
     # Those of its values that the secret has had before.
     repeated: set = field(default_factory=set)
-    # From the submission. `name` is that of the store as voters see it. `store` is None if no store has that name yet.
+    # From the submission. `name` is that of the store as voters see it. `store` is None while `default` awaits its first agent.
     id: str = None
     name: str = None
     store: Store = None
     # The name by which rules know its store.
     rule_name: str = None
-    # For a request from before its store: that store, once it is there.
-    first_store: Store = None
     rules: Rules = None
     approvals: int = None
     status: str = None
@@ -399,37 +402,16 @@ class Model:
         return bool(self.unnamed and self.unnamed.name and "" not in self.aliases)
 
     @property
-    def blocking_names(self):
-        """The names in rules, while the only store has none. Without these rules, every name would mean that store."""
-        return sorted(self.rules.store_names) if list(self.known) == [""] else []
-
-    @property
-    def is_waiting_on_rules(self):
-        """Whether a request would get a store if these rules were removed."""
-        return bool(self.blocking_names) and any(request.is_open and not (request.store or request.first_store) for request in self.requests.values())
-
-    @property
     def has_strays(self):
         return any(agent.stray for agent in self.agents.values())
 
     def waits_for_merge(self, request):
-        return self.is_split and (request.store or request.first_store) is self.unnamed and not request.name
+        return self.is_split and request.store is self.unnamed and not request.name
 
     def note_stores(self):
-        """Follows each step, because it may give a waiting request its store. Returns whether it has."""
-        waiting = [request for request in self.requests.values() if self.known and not (request.store or request.first_store)]
-        for request in waiting:
-            request.first_store = self.store_called(request.name) if request.name else self.known_stores[0]
-            if request.first_store and request.name and self.today(request.name) not in self.known:
-                # It may owe its grant or its workflow to a rule for that name, which is gone now.
-                request.rules = self.rules
-                self.note_half(request)
-        return any(request.first_store and request.is_open for request in waiting)
-
-    def note_half(self, request):
-        """Of a store that the server takes for two, a name that no store has can only mean the half without a name."""
-        if self.is_split and (request.store or request.first_store) and self.today(request.name) not in self.known:
-            request.name = ""
+        """Requests from before the first store are for `default`, and for no store that appears under another name."""
+        for request in self.requests.values():
+            request.store = request.store or self.known.get("")
 
     def today(self, name):
         return self.aliases.get(name, name)
@@ -453,13 +435,13 @@ class Model:
 
     def is_overtaken(self, request):
         """Whether the request waits for an agent, and the server may fail it because of a delete or a newer value."""
-        store = request.store or request.first_store
+        store = request.store
         return request.is_due and store and (self.deletes_after(store.secret(request.mount, request.ref), request.submitted_at)
                                              or self.has_newer_value(request))
 
     def has_newer_value(self, request):
         """Whether the server can fail a change without an agent. In Vault, only an agent can tell which keys an outside write has changed."""
-        store = request.store or request.first_store
+        store = request.store
         return store and any(touch.request or self.type == "file" for touch in store.secret(request.mount, request.ref).newer_touches(request))
 
     def has_able_agent(self, store):
@@ -471,9 +453,4 @@ class Model:
         return bool(store and store.name == name and self.agents_of(store))
 
     def store_called(self, name):
-        """While the only store has no name and no rule names a store, every name that no store has had means that store."""
-        name = self.today(name)
-        is_unused = all(store.name != name for store in self.stores.values())
-        if is_unused and list(self.known) == [""] and not self.rules.store_names:
-            return self.known[""]
-        return self.known.get(name)
+        return self.known.get(self.today(name))

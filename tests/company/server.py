@@ -62,8 +62,8 @@ class CompanyServer(Server):
 
     def await_store_sweep(self):
         """Returns when the periodic work on stores has begun anew, and ended."""
-        def sweeps(task):
+        def sweeps():
             lines = self.send("GET", "/metrics")[1].decode().splitlines()
-            return sum(float(line.split()[-1]) for line in lines if line.startswith("sb_sweeper_runs_total{") and f'task="{task}"' in line)
-        enough = {task: sweeps(task) + 2 for task in ("stores", "requests-placed")}
-        wait_for(lambda: all(sweeps(task) >= runs for task, runs in enough.items()), "the server has swept its stores", pause=0.35)
+            return sum(float(line.split()[-1]) for line in lines if line.startswith("sb_sweeper_runs_total{") and 'task="stores"' in line)
+        enough = sweeps() + 2
+        wait_for(lambda: sweeps() >= enough, "the server has swept its stores", pause=0.35)

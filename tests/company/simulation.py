@@ -29,7 +29,7 @@ PREPARED_COMPANIES = [
     [AddAgent("p", "prod"), AllowListing("prod", False), *STRICT_PRODUCTION],
     [AddAgent("p", "prod", "unnamed"), AddAgent("d", "dev"), Discover("prod"), Discover("dev"), *FREE_DEVELOPMENT],
     [AddAgent("d", "dev", "unnamed"), AddAgent("p", "prod"), Discover("prod"), Discover("dev")],
-    [AddAgent("p", "prod", "unnamed"), AddAgent("d", "dev"), Discover("prod"), Change("first", None), NameStore()],
+    [AddAgent("p", "prod", "unnamed"), AddAgent("d", "dev"), Discover("prod"), Change("first", ""), NameStore()],
     [AddAgent("p", "prod"), AddAgent("d", "dev"), Discover("prod"), Discover("dev"), *STRICT_PRODUCTION, *FREE_DEVELOPMENT],
     [AddAgent("p", "prod", "named by scope"), AddAgent("s", "stage", "unlimited"), Discover("prod"), Discover("stage")],
 ]
@@ -101,9 +101,6 @@ class Simulation:
                         step.run(company)
                         if company.model.is_restored:
                             return run
-                        # A change of the rules can give a waiting request its store.
-                        if company.model.note_stores():
-                            company.take_store_changes()
                 company.check_all()
             except End:
                 # `report` has noted why.

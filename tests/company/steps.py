@@ -60,8 +60,6 @@ class Dice:
         return self.one_of(*LABELS, *[store.label for store in self.model.known_stores] * 6)
 
     def typed_name(self):
-        if self.model.blocking_names and self.chance(0.5):
-            return self.one_of(*self.model.blocking_names)
         if self.chance(0.1):
             return self.one_of("prdo", "", *LABELS)
         return self.one_of(None, *[name or self.one_of(None, "") for name in [*self.model.known, *self.model.aliases]] * 2)

@@ -148,8 +148,7 @@ class PageTest(ProgramTest):
             settings = {"SB_FILE_ROOT": os.path.normpath(f"{self.folder}/secrets/{name}"), **settings}
         for path, values in secrets.items():
             self.put(path, values, name)
-        store = ["--store", name] if name else []
-        self.sbctl("ada", "agent", "create", agent, "--provider", provider, *store, "--identity-file", f"{home}/identity.json")
+        self.sbctl("ada", "agent", "create", agent, "--provider", provider, "--store", name or "default", "--identity-file", f"{home}/identity.json")
         process = self.start("sb-agent", env=self.home_of(agent, **{
             "SB_CP_ENDPOINT": self.url, "SB_INSECURE_TRANSPORT": "true", "SB_IDENTITY_FILE": f"{home}/identity.json",
             "SB_AGENT_PRIVATE_KEY_FILE": f"{home}/agent.key", "SB_LOCAL_ADDR": "127.0.0.1:0", "SB_CLAIM_INTERVAL": "200ms",
@@ -168,7 +167,7 @@ class PageTest(ProgramTest):
         return json.loads(self.vaults[store].stdout.readline())[0]
 
     def put(self, path, values, store=None):
-        """Writes a secret outside the broker. Without the name of a store, it is the first Vault, or else the unnamed files."""
+        """Writes a secret outside the broker. Without the name of a store, it is the first Vault, or else the files of the default store."""
         store = next(iter(self.vaults), "") if store is None else store
         if store in self.vaults:
             self.order_vault(store, "put", f"kv/data/{path}", json.dumps(values))

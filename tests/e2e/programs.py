@@ -70,7 +70,8 @@ class ProgramTest(unittest.TestCase):
         """Starts an agent for the files in the folder `secrets`. The first call creates its identity, which needs the administrator's login."""
         identity = f"{self.folder}/identity.json"
         if not os.path.exists(identity):
-            self.sbctl("admin", "agent", "create", "first", "--provider", "file", "--identity-file", identity)
+            self.sbctl("admin", "agent", "create", "first", "--provider", "file", "--store", settings.get("SB_CLUSTER_NAME") or "default",
+                       "--identity-file", identity)
         os.makedirs(f"{self.folder}/secrets", exist_ok=True)
         return self.start("sb-agent", *flags, env=self.home_of(
             "agent", SB_CP_ENDPOINT=self.url, SB_INSECURE_TRANSPORT="true", SB_IDENTITY_FILE=identity,

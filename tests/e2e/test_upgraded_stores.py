@@ -82,15 +82,15 @@ class Shapes:
     def assert_all_belongs_to(self, name, stores):
         jobs = [job for kind, agent in self.agents.items() for job in self.claimed_by(kind, agent, name)]
         self.assertCountEqual(jobs, [(request, name) for request in self.due])
-        self.assertEqual(self.sql("SELECT name FROM stores WHERE provider_type = 'file' ORDER BY created_at"), "\n".join(stores).strip())
+        self.assertEqual(self.sql("SELECT name FROM stores WHERE provider_type = 'file' ORDER BY name").split(), stores)
         self.assertEqual(self.sql(f"""
-            SELECT count(*) FILTER (WHERE r.status = 'executed'), count(*) FILTER (WHERE st.name IS DISTINCT FROM '{name}')
+            SELECT count(*) FILTER (WHERE r.status = 'executed'), count(*) FILTER (WHERE st.name IS DISTINCT FROM '{name or "default"}')
             FROM access_requests r JOIN secrets s ON s.id = r.secret_id LEFT JOIN stores st ON st.id = r.store_id AND st.id = s.store_id
             WHERE r.status IN ('executed', 'approved') AND r.target_provider_type IN {TYPES}"""), f"{self.executed}|0")
 
     def test_single_unnamed_store_keeps_all_requests(self):
         self.assertIn("older-versions.md", self.upgrade())
-        self.assert_all_belongs_to("", [""])
+        self.assert_all_belongs_to("", ["default"])
 
     def test_unnamed_store_is_merged_into_its_later_name(self):
         for kind, agent in self.agents.items():
@@ -104,7 +104,7 @@ class Shapes:
         self.upgrade()
         for kind, agent in others.items():
             self.assertEqual(self.claimed_by(kind, agent, "dev"), [])
-        self.assert_all_belongs_to("", ["", "dev"])
+        self.assert_all_belongs_to("", ["default", "dev"])
 
 
 class Version1(Shapes, DatabaseTest):
@@ -140,7 +140,7 @@ class Version4(Shapes, DatabaseTest):
         self.has_served("eu-1")
         self.add_agent("vault", "dev")
         self.upgrade()
-        self.assert_all_belongs_to("", [""])
+        self.assert_all_belongs_to("", ["default"])
 
     def test_name_used_by_rule_requires_manual_merge(self):
         self.has_served("prod")
@@ -149,7 +149,7 @@ class Version4(Shapes, DatabaseTest):
         self.upgrade()
         self.assertEqual(self.claimed_by("vault", self.agents["vault"], ""), [])
         self.log_in("admin")
-        store = self.sql("SELECT id FROM stores WHERE provider_type = 'vault'")
+        store = self.sql("SELECT id FROM stores WHERE provider_type = 'vault' AND name = 'default'")
         self.ask(200, "admin", f"PUT /stores/{store}/name", {"name": "prod", "merge": True})
         self.assertEqual(len(self.claimed_by("vault", self.agents["vault"], "")), 1)
 
@@ -197,7 +197,7 @@ class Version4(Shapes, DatabaseTest):
                      UPDATE agents SET scope_clusters = '{{eu,us}}' WHERE id = '{unnamed}'""")
         self.upgrade()
         self.assertRegex(self.served_after(single, ""), r"^\{dev\}\|It reports no name")
-        self.assertEqual(self.served_after(unnamed, ""), '{""}|')
+        self.assertEqual(self.served_after(unnamed, ""), "{default}|")
 
     def has_served_beside_prod(self, name):
         """The agent for Vault has executed a change for this name, and now reports only `prod`."""
@@ -320,15 +320,6 @@ class Merge(DatabaseTest):
                 wait_for(lambda: submission.done() or self.somebody_waits(), "the submission waits")
                 self.assertFalse(submission.done())
             self.assertEqual(self.status_of(submission.result()), "pending")
-
-    def test_store_assignment_waits_for_running_merge(self):
-        self.submit("db", key_values={"K": "v"})
-        placed = "SELECT id FROM access_requests WHERE store_id IS NOT NULL"
-        with self.merge_runs():
-            self.sql("INSERT INTO stores (provider_type, name) SELECT target_provider_type, coalesce(cluster_name, 'prod') FROM access_requests")
-            wait_for(lambda: self.sql(placed) or self.somebody_waits(), "the placement waits")
-            self.assertFalse(self.sql(placed))
-        wait_for(lambda: self.sql(placed), "the request has its store")
 
 
 if __name__ == "__main__":

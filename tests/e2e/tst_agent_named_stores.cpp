@@ -109,7 +109,7 @@ private Q_SLOTS:
         QCOMPARE(eu.version(placeInVault), 1);
     }
 
-    void envConfiguredStoreHandlesOtherStoreNamesInAgentScope()
+    void envConfiguredStoreIsServedAlongsideStoresFile()
     {
         Kv2Server eu;
         Kv2Server us;
@@ -117,8 +117,8 @@ private Q_SLOTS:
               {{u"SB_CLUSTER_NAME"_s, u"eu"_s},
                {u"SB_VAULT_ADDR"_s, eu.url().toString()},
                {u"SB_VAULT_TOKEN"_s, QString::fromLatin1(eu.token())}},
-              R"({"clusters":["eu","us","ap"]})");
-        for (const QByteArray &cluster : {"us"_ba, "eu"_ba, "ap"_ba}) {
+              R"({"clusters":["eu","us"]})");
+        for (const QByteArray &cluster : {"us"_ba, "eu"_ba}) {
             const QString id = patch(cluster);
             QTRY_VERIFY(isExecuted(id));
             const Kv2Server &vault = cluster == "us" ? us : eu;

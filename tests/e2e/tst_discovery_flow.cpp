@@ -138,10 +138,10 @@ void TestDiscoveryFlow::requestIsRoutedToStoreWhereSecretWasDiscovered()
     eu.write(u"both"_s, "{}");
     us.write(u"both"_s, R"({"K":"of-us"})");
 
-    // While no store is known, the cluster stays unset.
+    // While no store is known, the request goes to the default store.
     const Reply early = ask(fixture, "pay/db");
     QCOMPARE(early.status, 201);
-    QVERIFY(!early.object().contains(u"cluster_name"_s));
+    QCOMPARE(early.object().value(u"cluster_name"_s).toString(), u"default"_s);
 
     eu.start();
     us.start();

@@ -397,7 +397,7 @@ void TestSbServer::userAddCreatesFirstUsers()
                                   settings);
     QVERIFY2(added.exitCode == 0, added.error.constData());
     QVERIFY(added.out.contains("shown once"));
-    QCOMPARE(test::sqlValue(owner, "SELECT email || ' ' || needs_new_password FROM users"),
+    QCOMPARE(test::sqlValue(owner, "SELECT email || ' ' || password_needs_change FROM users"),
              u"ada@example.org true"_s);
     QCOMPARE(test::sqlValue(owner, "SELECT count(*) FROM user_roles"), u"1"_s);
     QVERIFY(test::sqlValue(owner, "SELECT count(*) FROM audit_events").toInt() >= 1);
@@ -409,8 +409,9 @@ void TestSbServer::userAddCreatesFirstUsers()
                   settings, "a password of his own\n");
     QVERIFY2(chosen.exitCode == 0, chosen.error.constData());
     QVERIFY(!chosen.out.contains("a password of his own"));
-    QCOMPARE(test::sqlValue(owner, "SELECT needs_new_password FROM users WHERE email LIKE 'bob%'"),
-             u"f"_s);
+    QCOMPARE(
+        test::sqlValue(owner, "SELECT password_needs_change FROM users WHERE email LIKE 'bob%'"),
+        u"f"_s);
     QCOMPARE(serverRun({u"user"_s, u"add"_s, u"--email"_s, u"carl@example.org"_s, u"--role"_s,
                         u"emperor"_s},
                        settings)

@@ -405,7 +405,7 @@ class Chart(unittest.TestCase):
         for words in ("at https://broker.example.org.", "https://sb-server.broker.svc", "sbctl agent create NAME --store eu "):
             self.assertIn(words, output)
         self.assertIn("Set server.settings.SB_PUBLIC_URL", self.notes(SERVER))
-        self.assertIn("Warning: The agent's store has no name", self.notes(AGENT))
+        self.assertIn("The agent serves the store “default”", self.notes(AGENT))
 
     def test_the_values_from_manual_are_accepted(self):
         with open(f"{SOURCE}/docs/containers.md", encoding="utf-8") as page:

@@ -68,7 +68,7 @@ def report_store(stage, path, headers, name, mount=MOUNT):
 @repeated
 def life_of_an_agent(stage):
     name, first, second = stage.name(), secrets.token_urlsafe(), secrets.token_urlsafe()
-    enrollment = stage.api("POST agents/enrollments", {"name": name, "scope": {"provider_type": "vault"}})
+    enrollment = stage.api("POST agents/enrollments", {"name": name, "scope": {"provider_type": "vault", "cluster_name": name}})
     path, headers = "agents/" + enrollment["id"], {"X-Agent-Secret": first}
     stage.api("POST agents/enroll", {"token": enrollment["token"], "secret_sha256": hashlib.sha256(first.encode()).hexdigest()}, {})
     stage.api(f"PUT {path}/public-key", {"public_key": in_base64(os.urandom(32)), "public_key_algorithm": "x25519"}, headers)
@@ -83,7 +83,7 @@ def life_of_an_agent(stage):
 def database_user(stage):
     """A timed access creates a temporary database user, and ending the access removes it."""
     name = stage.name()
-    path, agent = stage.create("agents", name=name, scope={"provider_type": "vault-db"})
+    path, agent = stage.create("agents", name=name, scope={"provider_type": "vault-db", "cluster_name": name})
     headers = {"X-Agent-Secret": agent["agent_secret"]}
     about = {"stores": [{"provider_type": "vault-db", "cluster_name": name}], "abilities": ["database_users"]}
     lease = {"lease_id": "database/creds/shop-read/" + name}
@@ -142,7 +142,7 @@ def store_settings(stage):
 def merge(stage):
     """A new agent reports a store with a history under a second name."""
     former, name = stage.company.agents.pop(), stage.name()
-    path, agent = stage.create("agents", name=name, scope={"provider_type": "vault"})
+    path, agent = stage.create("agents", name=name, scope={"provider_type": "vault", "cluster_name": name})
     store = report_store(stage, path, {"X-Agent-Secret": agent["agent_secret"]}, name)
     stage.api(f"POST {former.path}/revoke", {})
     stage.api(f"PUT {store}/name", {"name": former.store, "merge": True})

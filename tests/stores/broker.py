@@ -91,7 +91,8 @@ class Broker:
         """Starts an agent. Returns its process and a function that reads its health probes."""
         identity = f"{self.directory}/{name}.json"
         if not os.path.exists(identity):
-            self.sbctl("admin", "agent", "create", name, "--provider", self.provider, "--identity-file", identity)
+            self.sbctl("admin", "agent", "create", name, "--provider", self.provider, "--store", settings.get("SB_CLUSTER_NAME", "day") or "default",
+                       "--identity-file", identity)
         process, probes = self.start_agent(name, [], {
             "SB_CP_ENDPOINT": self.url, "SB_INSECURE_TRANSPORT": "true", "SB_IDENTITY_FILE": identity, "SB_LOCAL_ADDR": "127.0.0.1:0",
             "SB_CLUSTER_NAME": "day", **settings})

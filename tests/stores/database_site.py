@@ -61,7 +61,7 @@ class DatabaseSite:
     def add_account(cls, name, *roles):
         cls.broker.users[name] = {"email": f"{name}@example.org", "password": PASSWORD}
         account = cls.call("admin", "POST /users", cls.broker.users[name])
-        psql(cls.broker.server.database_url, "UPDATE users SET needs_new_password = false")
+        psql(cls.broker.server.database_url, "UPDATE users SET password_needs_change = false")
         for role in roles:
             cls.broker.sbctl("admin", "grant", "add", f"{name}@example.org", role)
         return account["id"]

@@ -107,7 +107,8 @@ class Locked(unittest.TestCase):
         place = {"provider_type": "aws-params", "cluster_name": "params", "secret_ref_prefix": "/shop/", "request": [email], "approvals": 0}
         Path(folder, "lock.yaml").write_text(json.dumps({"agent": agent_key, "people": people, "places": [place]}), encoding="utf-8")
         os.chmod(f"{folder}/lock.yaml", 0o600)
-        broker.sbctl("admin", "agent", "create", "params", "--provider", "aws-params", "--identity-file", f"{folder}/identity.json")
+        broker.sbctl("admin", "agent", "create", "params", "--provider", "aws-params", "--store", "params",
+                     "--identity-file", f"{folder}/identity.json")
         broker.start_agent("params", ["--lock", f"{folder}/lock.yaml", "--journal", f"{folder}/journal"], {
             "SB_CP_ENDPOINT": broker.url, "SB_INSECURE_TRANSPORT": "true", "SB_IDENTITY_FILE": f"{folder}/identity.json",
             "SB_AGENT_PRIVATE_KEY_FILE": f"{folder}/agent.key", "SB_LOCAL_ADDR": "127.0.0.1:0", "SB_CLUSTER_NAME": "params", **aws.settings()})

@@ -106,7 +106,8 @@ class LockedSecretsManual(unittest.TestCase):
         lock = self.here(re.search("```yaml\n(.*?)```", PAGE, re.S)[1]).replace(ana, carl, 1)
         with open(f"{self.folder}/lock.yaml", "w", encoding="utf-8") as file:
             file.write(lock)
-        self.broker.sbctl("admin", "agent", "create", "first", "--provider", "vault", "--identity-file", f"{self.folder}/identity.json")
+        self.broker.sbctl("admin", "agent", "create", "first", "--provider", "vault", "--store", "eu",
+                          "--identity-file", f"{self.folder}/identity.json")
         agent = self.start_agent()
         wait_for(lambda: any("last_discovery_at" in store for store in self.broker.call("admin", "GET /stores")), "the store is discovered")
         # An order has whole seconds, and must be younger than the journal.

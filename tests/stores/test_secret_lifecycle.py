@@ -106,7 +106,7 @@ class SecretLifecycle:
     def test_secret_is_tracked_through_changes_and_due_dates(self):
         (store,) = self.call("admin", "GET /stores")
         self.assertEqual((store["name"], store.get("default_mount")), (self.name, self.mount))
-        self.assertEqual(self.first_listed[f"{self.shop}db"]["cluster_name"], self.name)
+        self.assertEqual(self.first_listed[f"{self.shop}db"]["cluster_name"], self.name or "default")
         secret = self.first_listed[f"{self.shop}db"]["id"]
 
         misspelt = self.with_known_keys(self.submit(f"{self.shop}db", key_values={"DB_PASWORD": "new"}))

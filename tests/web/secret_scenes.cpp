@@ -136,20 +136,21 @@ void rotateAndUndo(Visitor &person, BrokerFixture &broker, PlayedStore &store)
 }
 
 /// An older store has a secret of the same name.
-void keepTheStoreWithoutAName(Visitor &person, WebFixture &fixture, const Visit &visit)
+void keepTheDefaultStore(Visitor &person, WebFixture &fixture, const Visit &visit)
 {
     BrokerFixture &broker = *fixture.broker;
     broker.sql(listedSecret("prod", "gcp-sm", "twin"));
-    broker.sql(listedSecret("", "gcp-sm", "twin"));
+    broker.sql(listedSecret("default", "gcp-sm", "twin"));
     const auto remove = qScopeGuard([&] {
-        broker.sql("DELETE FROM access_requests WHERE effective_ref = 'twin';"
-                   "DELETE FROM secrets WHERE secret_ref = 'twin';"
-                   "DELETE FROM stores WHERE provider_type = 'gcp-sm' AND name IN ('', 'prod')");
+        broker.sql(
+            "DELETE FROM access_requests WHERE effective_ref = 'twin';"
+            "DELETE FROM secrets WHERE secret_ref = 'twin';"
+            "DELETE FROM stores WHERE provider_type = 'gcp-sm' AND name IN ('default', 'prod')");
     });
-    const QString id =
-        broker.value("SELECT id FROM secrets WHERE secret_ref = 'twin' AND cluster_name = ''");
+    const QString id = broker.value(
+        "SELECT id FROM secrets WHERE secret_ref = 'twin' AND cluster_name = 'default'");
     visit(u"developer"_s, u"/new?action=read&key=K&justification=look&secret="_s + id);
-    person.expect(u"document.querySelector('[name=cluster]')?.placeholder === 'Unnamed'"_s);
+    person.expect(u"document.querySelector('[name=cluster]')?.value === 'default'"_s);
     person.press(u"Create request"_s);
     person.expect(u"location.pathname.includes('/requests/')"_s);
     QCOMPARE(broker.value("SELECT secret_id FROM access_requests WHERE effective_ref = 'twin'"),
@@ -226,7 +227,7 @@ void noticeAMisspeltKey(Visitor &person, WebFixture &fixture, const Visit &visit
 
 void fillFormForASecret(Visitor &person, WebFixture &fixture, const Visit &visit)
 {
-    keepTheStoreWithoutAName(person, fixture, visit);
+    keepTheDefaultStore(person, fixture, visit);
     person.startAfresh();
     BrokerFixture &broker = *fixture.broker;
     PlayedStore store(broker, u"crm"_s, {{u"crm/db"_s, {.keys = keysOfDatabase}}});

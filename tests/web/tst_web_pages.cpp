@@ -638,7 +638,7 @@ void TestWebPages::newcomerSetsUpPasswordAndSecondFactor()
     const QString server = m_fixture->startStrictServer();
     const QString own = u"a password of my own"_s;
     broker().addUser(u"nina"_s, {u"developer"_s});
-    broker().sql("UPDATE users SET needs_new_password = true WHERE email LIKE 'nina@%'");
+    broker().sql("UPDATE users SET password_needs_change = true WHERE email LIKE 'nina@%'");
     person.open(server + u"/new"_s);
     person.see(u"Sign in"_s);
     person.checkLayout(u"login-password"_s);

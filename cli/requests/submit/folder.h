@@ -15,7 +15,6 @@ struct Folder
     /// The parsed `name`. Its path is the prefix that the folder's secrets share.
     api::NameParts typed = {};
     QString providerType = {};
-    /// Empty for the unnamed store.
     QString store = {};
     /// False if the folder may have secrets that the caller can't list.
     bool isVisible = false;

@@ -101,17 +101,12 @@ void PlaceFields::followFields()
         connect(field, &QLineEdit::textEdited, this, noteTyped);
     for (const OptionField &option : m_options) {
         connect(option.field, &QLineEdit::textEdited, this, noteTyped);
-        connect(option.field, &QLineEdit::textChanged, this, &PlaceFields::noteChange);
+        connect(option.field, &QLineEdit::textChanged, this, &PlaceFields::changed);
     }
     connect(m_provider, &QComboBox::activated, this, noteTyped);
     connect(m_provider, &QComboBox::currentTextChanged, this, &PlaceFields::followProvider);
-    connect(m_cluster, &QLineEdit::textChanged, this, &PlaceFields::noteChange);
-}
-
-void PlaceFields::noteChange()
-{
-    m_cluster->setPlaceholderText(isStoreUnnamed() ? tr("Unnamed") : tr("Automatic"));
-    Q_EMIT changed();
+    connect(m_cluster, &QLineEdit::textChanged, this, &PlaceFields::changed);
+    m_cluster->setPlaceholderText(tr("Automatic"));
 }
 
 void PlaceFields::followProvider()
@@ -122,7 +117,7 @@ void PlaceFields::followProvider()
         field->setPlaceholderText(isOfType ? tr("Agent's default")
                                            : tr("Only for %1").arg(storeTypeName(type->name)));
     }
-    noteChange();
+    Q_EMIT changed();
 }
 
 void PlaceFields::offerServedProviders(const std::function<bool()> &hasPath)
@@ -155,8 +150,7 @@ void PlaceFields::fill(const Place &place)
                            : QString());
     m_keptOptions = place.options;
     m_cluster->setText(place.cluster);
-    m_unnamedStoreType = place.isStoreUnnamed ? place.provider : QString();
-    noteChange();
+    Q_EMIT changed();
 }
 
 PlaceFields::Texts PlaceFields::texts() const
@@ -167,8 +161,7 @@ PlaceFields::Texts PlaceFields::texts() const
     return {.provider = m_provider->currentText(),
             .options = options,
             .keptOptions = m_keptOptions,
-            .cluster = m_cluster->text(),
-            .unnamedStoreType = m_unnamedStoreType};
+            .cluster = m_cluster->text()};
 }
 
 void PlaceFields::restore(const Texts &texts)
@@ -179,14 +172,7 @@ void PlaceFields::restore(const Texts &texts)
         option.field->setText(texts.options.value(at++));
     m_keptOptions = texts.keptOptions;
     m_cluster->setText(texts.cluster);
-    m_unnamedStoreType = texts.unnamedStoreType;
-    noteChange();
-}
-
-bool PlaceFields::isStoreUnnamed() const
-{
-    return !m_unnamedStoreType.isEmpty() && m_unnamedStoreType == provider() &&
-           m_cluster->text().trimmed().isEmpty();
+    Q_EMIT changed();
 }
 
 QJsonObject PlaceFields::keptOptions() const
@@ -228,8 +214,6 @@ void PlaceFields::writeTo(client::RequestDraft &draft) const
     draft.targetProviderType = provider();
     if (const QString cluster = m_cluster->text().trimmed(); !cluster.isEmpty())
         draft.clusterName = cluster;
-    if (isStoreUnnamed())
-        draft.unnamedStore = true;
     draft.targetProviderConfig = keptOptions();
     for (const auto &[type, option, field] : m_options) {
         if (field->isEnabled() && !field->text().isEmpty())

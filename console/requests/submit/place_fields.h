@@ -26,10 +26,8 @@ public:
         QString provider = {};
         /// Keyed by option name.
         QJsonObject options = {};
+        /// If empty, the server chooses the store.
         QString cluster = {};
-        /// Selects the unnamed store. Otherwise, an empty `cluster` lets the server choose the
-        /// store.
-        bool isStoreUnnamed = false;
     };
 
     /// The raw field contents, for saving a draft.
@@ -40,7 +38,6 @@ public:
         QStringList options = {};
         QJsonObject keptOptions = {};
         QString cluster = {};
-        QString unnamedStoreType = {};
     };
 
     struct Row
@@ -93,8 +90,6 @@ private:
     void describeFields();
     void followFields();
     void followProvider();
-    void noteChange();
-    [[nodiscard]] bool isStoreUnnamed() const;
     /// Returns the entries of `m_keptOptions` that the chosen provider supports.
     [[nodiscard]] QJsonObject keptOptions() const;
 
@@ -104,9 +99,6 @@ private:
     /// Options of an earlier request that have no field, such as the tags of a secret in AWS.
     QJsonObject m_keptOptions;
     QLineEdit *m_cluster;
-    /// If the chosen secret is in a store without a name, this is that store's provider type.
-    /// Otherwise, it's empty.
-    QString m_unnamedStoreType;
     client::CallSlot m_agents{this};
     bool m_isTyped = false;
 };

@@ -1,5 +1,7 @@
 #include "console/requests/submit/saved_draft.h"
 
+#include "shared/api/location.h"
+
 #include <QDataStream>
 
 namespace sb::console {
@@ -7,8 +9,7 @@ namespace sb::console {
 QByteArray SavedDraft::toBytes() const
 {
     // The two empty texts keep the positions that earlier drafts use.
-    const QStringList middle{place.cluster, QString(), QString(), notBefore,
-                             place.unnamedStoreType};
+    const QStringList middle{place.cluster, QString(), QString(), notBefore};
     QStringList texts{place.provider, path};
     texts << place.options << middle << reason << keysToRead.join(u'\n');
     QByteArray bytes;
@@ -46,7 +47,10 @@ std::optional<SavedDraft> SavedDraft::fromBytes(const QByteArray &bytes)
     const QStringList middle = texts.last(textCount);
     draft.place.cluster = middle.value(0);
     draft.notBefore = middle.value(3);
-    draft.place.unnamedStoreType = middle.value(4);
+    // Drafts of version 0.10.0 have a fifth text if they are for the store that is now `default`.
+    if (draft.place.cluster.isEmpty() && middle.value(4) == draft.place.provider &&
+        !draft.place.provider.isEmpty())
+        draft.place.cluster = api::defaultStore;
     return draft;
 }
 

@@ -3,6 +3,7 @@
 #include "console/session/error_text.h"
 #include "console/style/text_style.h"
 #include "console/texts/secret_text.h"
+#include "shared/api/location.h"
 #include "shared/api/secret_name.h"
 #include "shared/model/permission.h"
 
@@ -53,8 +54,9 @@ void SecretChoice::fill(const api::AccessRequest &request)
     m_secret->setText(request.targetSecretRef);
     m_place.fill({.provider = request.targetProviderType,
                   .options = request.targetProviderConfig,
-                  .cluster = request.clusterName.value_or(QString()),
-                  .isStoreUnnamed = request.unnamedStore.value_or(false)});
+                  .cluster = request.clusterName.value_or(request.unnamedStore.value_or(false)
+                                                              ? QString(api::defaultStore)
+                                                              : QString())});
 }
 
 void SecretChoice::restore(const QString &text, const PlaceFields::Texts &texts)
@@ -115,10 +117,8 @@ void SecretChoice::choose(const api::DiscoveredSecret &secret)
     if (const QString mount = mountOf(secret); !mount.isEmpty())
         options.insert(u"kvMount"_s, mount);
     m_environment = {secret.projectId.value_or(QUuid()), secret.environment.value_or(QString())};
-    m_place.fill({.provider = secret.providerType,
-                  .options = options,
-                  .cluster = secret.clusterName,
-                  .isStoreUnnamed = secret.clusterName.isEmpty()});
+    m_place.fill(
+        {.provider = secret.providerType, .options = options, .cluster = secret.clusterName});
 }
 
 void SecretChoice::forgetChoice()
@@ -205,8 +205,7 @@ void SecretChoice::takeResolved(const QString &name, const api::ResolvedSecret &
     m_environment = {secret.projectId.value_or(QUuid()), secret.environment.value_or(QString())};
     m_place.fill({.provider = where.providerType,
                   .options = options,
-                  .cluster = where.clusterName.value_or(QString()),
-                  .isStoreUnnamed = !where.clusterName});
+                  .cluster = where.clusterName.value_or(QString())});
 }
 
 bool SecretChoice::waitsForName(const std::function<void()> &again)

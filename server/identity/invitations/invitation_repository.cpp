@@ -12,7 +12,7 @@ const QString selectInvitation = uR"(
     SELECT i.id, i.email, i.user_id, i.created_at, i.expires_at, inviter.email AS inviter_email,
            (SELECT jsonb_agg(DISTINCT r.name) FROM held_roles h JOIN roles r ON r.id = h.role_id
             WHERE h.user_id = i.user_id) AS roles,
-           i.accepted_at IS NOT NULL AS is_accepted, i.user_id IS NOT NULL AND i.token_hash IS NULL AS is_ended,
+           i.accepted_at IS NOT NULL AS is_accepted, i.user_id IS NOT NULL AND i.link_digest IS NULL AS is_ended,
            i.expires_at <= now() AS is_expired, i.mail_id IS NOT NULL AS has_mail,
            o.finished_at IS NOT NULL AS is_mail_finished, o.fault
     FROM invitations i JOIN users inviter ON inviter.id = i.inviter_id
@@ -40,8 +40,8 @@ bool invitations::put(Transaction &tx, const InvitationRow &invitation)
         WITH mail AS (
             INSERT INTO notification_outbox (event, actor_id, channel)
             SELECT 'invited', :inviter_id::uuid, 'email:' || :email::text WHERE :has_mail::boolean RETURNING id)
-        INSERT INTO invitations (id, email, user_id, inviter_id, token_hash, sealed_link, mail_id, expires_at)
-        VALUES (:id::uuid, :email::text, :user_id::uuid, :inviter_id::uuid, nullif(:token_hash::bytea, ''),
+        INSERT INTO invitations (id, email, user_id, inviter_id, link_digest, sealed_link, mail_id, expires_at)
+        VALUES (:id::uuid, :email::text, :user_id::uuid, :inviter_id::uuid, nullif(:link_digest::bytea, ''),
                 nullif(:sealed_link::bytea, ''), (SELECT id FROM mail),
                 CASE WHEN :user_id::uuid IS NOT NULL THEN now() + :seconds::bigint * interval '1 second' END))"_s;
 
@@ -52,7 +52,7 @@ bool invitations::put(Transaction &tx, const InvitationRow &invitation)
                                   {"user_id", invitation.userId},
                                   {"inviter_id", invitation.inviterId},
                                   {"has_mail", invitation.hasMail},
-                                  {"token_hash", invitation.linkHash},
+                                  {"link_digest", invitation.linkHash},
                                   {"sealed_link", invitation.sealedLink},
                                   {"seconds", domain::invitationSeconds}});
     return replaced > 0;
@@ -98,7 +98,7 @@ std::optional<api::OpenedInvitation> invitations::findByLink(Transaction &tx,
     static const QString findOpen = uR"(
         SELECT i.email, i.user_id, inviter.display_name AS inviter_name, inviter.email AS inviter_email
         FROM invitations i JOIN users inviter ON inviter.id = i.inviter_id
-        WHERE i.token_hash = ? AND i.expires_at > clock_timestamp())"_s;
+        WHERE i.link_digest = ? AND i.expires_at > clock_timestamp())"_s;
 
     return objectFrom<api::OpenedInvitation>(tx.queryRow(findOpen, {linkHash}));
 }
@@ -106,8 +106,8 @@ std::optional<api::OpenedInvitation> invitations::findByLink(Transaction &tx,
 bool invitations::accept(Transaction &tx, const QByteArray &linkHash)
 {
     static const QString useLink = uR"(
-        UPDATE invitations SET token_hash = NULL, sealed_link = NULL, accepted_at = now()
-        WHERE token_hash = ? AND expires_at > clock_timestamp())"_s;
+        UPDATE invitations SET link_digest = NULL, sealed_link = NULL, accepted_at = now()
+        WHERE link_digest = ? AND expires_at > clock_timestamp())"_s;
 
     return tx.execute(useLink, {linkHash}) == 1;
 }
@@ -115,7 +115,7 @@ bool invitations::accept(Transaction &tx, const QByteArray &linkHash)
 void invitations::endFor(Transaction &tx, const QUuid &userId)
 {
     static const QString endLink = uR"(
-        UPDATE invitations SET token_hash = NULL, sealed_link = NULL WHERE user_id = ? AND token_hash IS NOT NULL)"_s;
+        UPDATE invitations SET link_digest = NULL, sealed_link = NULL WHERE user_id = ? AND link_digest IS NOT NULL)"_s;
 
     tx.execute(endLink, {userId});
 }
@@ -123,8 +123,8 @@ void invitations::endFor(Transaction &tx, const QUuid &userId)
 int invitations::endAllBy(Transaction &tx, const QUuid &inviterId)
 {
     static const QString endLinks = uR"(
-        UPDATE invitations SET token_hash = NULL, sealed_link = NULL
-        WHERE inviter_id = ? AND token_hash IS NOT NULL AND expires_at > now())"_s;
+        UPDATE invitations SET link_digest = NULL, sealed_link = NULL
+        WHERE inviter_id = ? AND link_digest IS NOT NULL AND expires_at > now())"_s;
 
     return tx.execute(endLinks, {inviterId});
 }

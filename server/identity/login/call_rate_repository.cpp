@@ -19,12 +19,12 @@ qint64 microsPerCall(int perMinute)
 std::optional<int> call_rates::take(Transaction &tx, const QString &subject, int perMinute)
 {
     static const QString takeCall = uR"(
-        INSERT INTO call_rates AS r (subject, replenished_at) VALUES (?, now() + :each * interval '1 microsecond')
+        INSERT INTO call_rates AS r (subject, full_again_at) VALUES (?, now() + :each * interval '1 microsecond')
         ON CONFLICT (subject) DO UPDATE SET
-            replenished_at = greatest(r.replenished_at, now()) + :each * interval '1 microsecond'
-        WHERE greatest(r.replenished_at, now()) + :each * interval '1 microsecond' <= now() + interval '1 minute')"_s;
+            full_again_at = greatest(r.full_again_at, now()) + :each * interval '1 microsecond'
+        WHERE greatest(r.full_again_at, now()) + :each * interval '1 microsecond' <= now() + interval '1 minute')"_s;
     static const QString findWait = uR"(
-        SELECT ceil(extract(epoch FROM replenished_at + ? * interval '1 microsecond'
+        SELECT ceil(extract(epoch FROM full_again_at + ? * interval '1 microsecond'
                                        - interval '1 minute' - now()))::bigint AS seconds
         FROM call_rates WHERE subject = ?)"_s;
 
@@ -38,7 +38,7 @@ std::optional<int> call_rates::take(Transaction &tx, const QString &subject, int
 void call_rates::giveBack(Transaction &tx, const QString &subject, int perMinute)
 {
     static const QString giveCallBack =
-        u"UPDATE call_rates SET replenished_at = replenished_at - ? * interval '1 microsecond' WHERE subject = ?"_s;
+        u"UPDATE call_rates SET full_again_at = full_again_at - ? * interval '1 microsecond' WHERE subject = ?"_s;
 
     tx.execute(giveCallBack, {microsPerCall(perMinute), subject});
 }
@@ -47,10 +47,10 @@ std::chrono::microseconds call_rates::spend(Transaction &tx, const QString &subj
                                             int calls)
 {
     static const QString spendCalls = uR"(
-        INSERT INTO call_rates AS r (subject, replenished_at) VALUES (?, now() + :all * interval '1 microsecond')
+        INSERT INTO call_rates AS r (subject, full_again_at) VALUES (?, now() + :all * interval '1 microsecond')
         ON CONFLICT (subject) DO UPDATE SET
-            replenished_at = greatest(r.replenished_at, now()) + :all * interval '1 microsecond'
-        RETURNING (extract(epoch FROM replenished_at - now()) * 1000000)::bigint AS micros)"_s;
+            full_again_at = greatest(r.full_again_at, now()) + :all * interval '1 microsecond'
+        RETURNING (extract(epoch FROM full_again_at - now()) * 1000000)::bigint AS micros)"_s;
 
     const qint64 all = microsPerCall(perMinute) * calls;
     return std::chrono::microseconds(

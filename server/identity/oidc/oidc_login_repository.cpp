@@ -15,7 +15,7 @@ void oidc_logins::begin(Transaction &tx, const QByteArray &stateHash, const Begu
         DELETE FROM provider_logins WHERE ctid IN (
             SELECT ctid FROM provider_logins WHERE expires_at < now() LIMIT 10 FOR UPDATE SKIP LOCKED))"_s;
     static const QString insertLogin = uR"(
-        INSERT INTO provider_logins (state_digest, challenge, port, client_state, program, host, browser_hash, max_age, return_to, expires_at)
+        INSERT INTO provider_logins (state_sha256, challenge, port, client_state, program, host, browser_hash, max_age, return_to, expires_at)
         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, now() + ? * interval '1 second'))"_s;
 
     const AskingProgram &program = login.program;
@@ -29,7 +29,7 @@ void oidc_logins::begin(Transaction &tx, const QByteArray &stateHash, const Begu
 std::optional<BegunLogin> oidc_logins::take(Transaction &tx, const QByteArray &stateHash)
 {
     static const QString takeLogin = uR"(
-        DELETE FROM provider_logins WHERE state_digest = ? AND expires_at > now()
+        DELETE FROM provider_logins WHERE state_sha256 = ? AND expires_at > now()
         RETURNING challenge, port, client_state, program, host, browser_hash, max_age, return_to)"_s;
 
     const auto row = tx.queryRow(takeLogin, {stateHash});

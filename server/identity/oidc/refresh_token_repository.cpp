@@ -16,13 +16,13 @@ std::optional<RefreshToken> refresh_tokens::takeDue(Transaction &tx, std::chrono
 {
     static const QString forgetEnded = uR"(
         DELETE FROM refresh_tokens t USING sessions s
-        WHERE s.id = t.session_id AND t.next_renewal_at <= now() AND (s.revoked_at IS NOT NULL OR s.expires_at <= now()))"_s;
+        WHERE s.id = t.session_id AND t.renewal_due_at <= now() AND (s.revoked_at IS NOT NULL OR s.expires_at <= now()))"_s;
     static const QString takeToken = uR"(
-        UPDATE refresh_tokens t SET next_renewal_at = now() + ? * interval '1 second'
+        UPDATE refresh_tokens t SET renewal_due_at = now() + ? * interval '1 second'
         FROM sessions s
         WHERE s.id = t.session_id AND t.session_id = (
-            SELECT session_id FROM refresh_tokens WHERE next_renewal_at <= now()
-            ORDER BY next_renewal_at LIMIT 1 FOR UPDATE SKIP LOCKED)
+            SELECT session_id FROM refresh_tokens WHERE renewal_due_at <= now()
+            ORDER BY renewal_due_at LIMIT 1 FOR UPDATE SKIP LOCKED)
         RETURNING t.session_id, s.user_id, t.sealed)"_s;
 
     tx.execute(forgetEnded);

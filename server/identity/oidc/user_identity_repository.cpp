@@ -143,8 +143,8 @@ void user_identities::follow(Transaction &tx, const QUuid &userId, const QString
 bool user_identities::removeInitialPassword(Transaction &tx, const QUuid &userId)
 {
     static const QString removeUnchangedPassword = uR"(
-        UPDATE users SET password_hash = NULL, needs_new_password = false
-        WHERE id = ? AND needs_new_password)"_s;
+        UPDATE users SET password_hash = NULL, password_needs_change = false
+        WHERE id = ? AND password_needs_change)"_s;
 
     return tx.execute(removeUnchangedPassword, {userId}) == 1;
 }
@@ -152,7 +152,7 @@ bool user_identities::removeInitialPassword(Transaction &tx, const QUuid &userId
 void user_identities::removePassword(Transaction &tx, const QUuid &userId)
 {
     static const QString removePasswordOfUser =
-        u"UPDATE users SET password_hash = NULL, needs_new_password = false WHERE id = ?"_s;
+        u"UPDATE users SET password_hash = NULL, password_needs_change = false WHERE id = ?"_s;
 
     tx.execute(removePasswordOfUser, {userId});
 }

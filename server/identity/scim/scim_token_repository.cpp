@@ -16,7 +16,7 @@ const QString fromLiveScimTokens = u" FROM scim_tokens WHERE revoked_at IS NULL 
 void scim_tokens::insert(Transaction &tx, const api::ScimToken &token, const QByteArray &hash)
 {
     static const QString insertScimToken =
-        u"INSERT INTO scim_tokens (id, name, bearer_hash, created_by) VALUES (?, ?, ?, ?)"_s;
+        u"INSERT INTO scim_tokens (id, name, bearer_digest, created_by) VALUES (?, ?, ?, ?)"_s;
 
     tx.execute(insertScimToken, {token.id, token.name, hash, token.createdBy});
 }
@@ -32,7 +32,7 @@ std::optional<UsedScimToken> scim_tokens::findByHash(Transaction &tx, const QByt
 {
     static const QString findScimTokenByHash = selectScimToken + uR"(,
         coalesce(last_used_at < now() - interval '1 minute', true) AS use_is_due)"_s +
-                                               fromLiveScimTokens + u"AND bearer_hash = ?"_s;
+                                               fromLiveScimTokens + u"AND bearer_digest = ?"_s;
 
     const auto row = tx.queryRow(findScimTokenByHash, {hash});
     if (!row)

@@ -11,7 +11,7 @@ namespace {
 /// In ORDER BY, qualify a time column with its table name. The bare name would refer to the output
 /// column in this SELECT list, which is converted to a number and has no index.
 const QString selectUser = u"SELECT "_s + columnsOf<api::User>() + uR"(, password_hash
-    FROM (SELECT *, needs_new_password AS must_change_password, second_factor AS has_second_factor FROM users) AS users )"_s;
+    FROM (SELECT *, password_needs_change AS must_change_password, second_factor AS has_second_factor FROM users) AS users )"_s;
 
 std::optional<UserWithPassword> userFrom(const std::optional<Row> &row)
 {
@@ -26,7 +26,7 @@ std::optional<UserWithPassword> userFrom(const std::optional<Row> &row)
 bool users::insert(Transaction &tx, const api::User &user, const QString &passwordHash)
 {
     static const QString insertUser = uR"(
-        INSERT INTO users (id, email, display_name, kind, password_hash, needs_new_password)
+        INSERT INTO users (id, email, display_name, kind, password_hash, password_needs_change)
         VALUES (?, ?, ?, ?, nullif(?, ''), ?)
         ON CONFLICT (email) DO NOTHING)"_s;
 
@@ -95,7 +95,7 @@ void users::setPassword(Transaction &tx, const QUuid &id, const QString &passwor
                         bool mustChange)
 {
     static const QString setPasswordHash =
-        u"UPDATE users SET password_hash = ?, needs_new_password = ? WHERE id = ?"_s;
+        u"UPDATE users SET password_hash = ?, password_needs_change = ? WHERE id = ?"_s;
 
     tx.execute(setPasswordHash, {passwordHash, mustChange, id});
 }

@@ -14,7 +14,7 @@ namespace {
 const QString nameOfActor = u"coalesce(u.email, a.name, s.name) AS actor_display"_s;
 
 const RowInserts insertEvents(
-    u"INSERT INTO audit_events (id, actor, action, resource, status, correlation_id, metadata, api_request_id, call_uuid) VALUES "_s,
+    u"INSERT INTO audit_events (id, actor, action, resource, status, correlation_id, metadata, api_call_id, call_uuid) VALUES "_s,
     u"(?, ?, ?, ?, ?, ?, ?::jsonb, ?, ?::uuid)"_s);
 
 std::vector<SqlValue> valuesOf(Transaction &tx, std::span<const api::AuditEvent> events)
@@ -81,7 +81,7 @@ domain::Page<api::AuditEvent> audit_events::list(Transaction &tx, const AuditFil
                 AND (:after::bigint IS NULL OR (occurred_at, id) < (sb_ts(:after), ?::uuid))
               ORDER BY occurred_at DESC, id DESC
               LIMIT ?) page
-        JOIN (SELECT *, api_request_id AS request_id FROM audit_events) e ON e.id = page.id)"_s +
+        JOIN (SELECT *, api_call_id AS request_id FROM audit_events) e ON e.id = page.id)"_s +
                                       joinActors + uR"(
         ORDER BY e.occurred_at DESC, e.id DESC)"_s;
 

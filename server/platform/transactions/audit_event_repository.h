@@ -65,7 +65,7 @@ inline const QString joinActors =
         .arg(idOfActor(QStringLiteral("user")), idOfActor(QStringLiteral("agent")),
              idOfActor(QStringLiteral("scim_token")));
 
-/// Returns the SELECT list for the event `e`, whose `api_request_id` must be aliased as
+/// Returns the SELECT list for the event `e`, whose `api_call_id` must be aliased as
 /// `request_id`.
 [[nodiscard]] QString auditEventColumns();
 /// Reads the columns of `auditEventColumns`, plus the actor's name from `actor_display`.

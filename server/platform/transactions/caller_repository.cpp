@@ -14,7 +14,7 @@ namespace {
 /// Selects one row per grant, because aggregating the grants into JSON would cost PostgreSQL as
 /// much as the rest of the query.
 const QString selectPerson = uR"(
-    SELECT u.id, u.email, u.display_name, u.kind, u.needs_new_password, g.id AS grant_id, g.granted_at, g.scope, g.ends_at,
+    SELECT u.id, u.email, u.display_name, u.kind, u.password_needs_change, g.id AS grant_id, g.granted_at, g.scope, g.ends_at,
            r.id AS role_id, r.name AS role_name, r.permissions)"_s;
 
 const QString joinGrants = uR"(
@@ -50,7 +50,7 @@ domain::Caller personFrom(std::vector<Row> rows)
                             .id = first.uuid("id"_L1),
                             .email = first.text("email"_L1),
                             .name = first.text("display_name"_L1),
-                            .mustChangePassword = first.flag("needs_new_password"_L1)};
+                            .mustChangePassword = first.flag("password_needs_change"_L1)};
     if (first.isNull("grant_id"_L1))
         return identity;
     std::sort(rows.begin(), rows.end(), [](const Row &one, const Row &other) {
@@ -168,7 +168,7 @@ std::optional<AgentCredential> callers::findAgent(Transaction &tx, const QUuid &
 {
     static const QString findLiveAgent = uR"(
         SELECT id, name, scope::text AS scope, secret_hash,
-               CASE WHEN previous_secret_until > now() THEN former_secret_hash END AS previous_secret_hash
+               CASE WHEN previous_secret_until > now() THEN old_secret_hash END AS previous_secret_hash
         FROM agents
         WHERE id = ? AND status <> 'revoked')"_s;
 

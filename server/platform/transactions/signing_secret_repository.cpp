@@ -7,9 +7,9 @@ using namespace Qt::StringLiterals;
 void signing_secrets::use(Transaction &tx, const QByteArray &fingerprint, bool isStart)
 {
     static const QString use = uR"(
-        INSERT INTO signing_secrets AS known (fingerprint, in_use_since, used_at) VALUES (?, now(), now())
+        INSERT INTO signing_secrets AS known (fingerprint, signing_since, used_at) VALUES (?, now(), now())
         ON CONFLICT (fingerprint) DO UPDATE
-            SET used_at = now(), in_use_since = CASE WHEN ? THEN now() ELSE known.in_use_since END)"_s;
+            SET used_at = now(), signing_since = CASE WHEN ? THEN now() ELSE known.signing_since END)"_s;
     static const QString forget =
         u"DELETE FROM signing_secrets WHERE used_at < now() - interval '1 day'"_s;
 
@@ -25,7 +25,7 @@ bool signing_secrets::isAnotherInUse(Transaction &tx, const SigningSecrets &know
         SELECT EXISTS (
             SELECT FROM signing_secrets
             WHERE fingerprint NOT IN (:current, ?) AND used_at > now() - interval '90 seconds'
-              AND used_at > coalesce((SELECT in_use_since FROM signing_secrets WHERE fingerprint = :current), '-infinity')) AS another)"_s;
+              AND used_at > coalesce((SELECT signing_since FROM signing_secrets WHERE fingerprint = :current), '-infinity')) AS another)"_s;
 
     return tx.queryRow(find, {{"current", known.current}, known.previous})
         .value()

@@ -95,7 +95,7 @@ QString refusalReasonText(RefusalReason refusal)
     case RefusalReason::NoWorkflow:
         return u"No rule matches, and no default workflow is enabled."_s;
     case RefusalReason::UnknownStoreName:
-        return u"A rule refers to a store that does not exist, and this store is unnamed."_s;
+        return u"A rule refers to a store that does not exist, and may be meant for this one."_s;
     case RefusalReason::UnknownMount:
         return u"Requests must specify the mount because the default mount is unknown."_s;
     case RefusalReason::None:
@@ -210,10 +210,8 @@ QString otherMountsGap(const RuleSet &rules, const RuleIndex &index, const RuleS
     const QString name = core::quoted(
         rules.names.longNameOf({.providerType = store.providerType, .clusterName = store.name}));
     return u"Other mounts have weaker rules: the rule %1 only covers the mount %2. To cover every "
-           u"mount, %3protect %4."_s.arg(
-               core::quoted(inside.choice.policy->name), core::quoted(*store.defaultMount),
-               store.name.isEmpty() ? u"give the store a name and "_s : QString(),
-               store.name.isEmpty() ? u"it"_s : name);
+           u"mount, protect %3."_s.arg(core::quoted(inside.choice.policy->name),
+                                       core::quoted(*store.defaultMount), name);
 }
 
 QStringList gapsOf(const RuleSet &rules, const RuleIndex &index)
@@ -226,7 +224,7 @@ QStringList gapsOf(const RuleSet &rules, const RuleIndex &index)
             continue;
         gaps.append(u"%1: the %2 store %3. %4"_s.arg(
             store.isListed ? u"Not fully listed"_s : u"Not listed"_s, store.providerType,
-            store.name.isEmpty() ? u"without a name"_s : core::quoted(store.name),
+            core::quoted(store.name),
             store.discoveryNote.isEmpty() ? u"No successful discovery yet."_s
                                           : store.discoveryNote));
     }

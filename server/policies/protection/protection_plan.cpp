@@ -144,16 +144,11 @@ Result<ProtectedFolder> theOnlyFolder(const api::NameParts &parts, const RuleSet
 }
 
 /// Returns why rules can't be limited to the folder, or an empty string if they can.
-QString validateFolderLimits(const ProtectedFolder &folder, const RuleSet &rules)
+QString validateFolderLimits(const ProtectedFolder &folder)
 {
     const RuleStore &store = folder.store;
     if (storeTakesMount(store) && !folder.target.kvMount && !folder.hasAllMounts)
         return u"This store's default mount is not known yet. Use MOUNT//PATH."_s;
-    const bool hasSiblings =
-        std::ranges::count(rules.stores, store.providerType, &RuleStore::providerType) > 1;
-    if (store.name.isEmpty() && (hasSiblings || !namesPlace(folder.scope)))
-        return u"This store has no name, so a rule for it would also cover other stores. Rename "
-               "the store first."_s;
     return {};
 }
 
@@ -356,14 +351,11 @@ ProtectedFolder folderInStore(const RuleStore &store, const api::NamedStore &nam
                      .clusterName = folder.place.location.clusterName,
                      .kvMount = folder.place.location.kvMount,
                      .secretRefPrefix = path};
-    // The store must have a name, because otherwise rules for all its mounts would apply to all
-    // stores of that type.
-    folder.hasAllMounts =
-        path.isEmpty() && !parts.mount && storeTakesMount(store) && !store.name.isEmpty();
+    folder.hasAllMounts = path.isEmpty() && !parts.mount && storeTakesMount(store);
     if (folder.hasAllMounts)
         folder.target.kvMount.reset();
     folder.scope = placeScopeOf(folder.target);
-    folder.wasNameless = store.name.isEmpty() || named.aliases.contains(QString());
+    folder.wasNameless = named.aliases.contains(QString());
     return folder;
 }
 
@@ -381,7 +373,7 @@ Result<ProtectedFolder> findFolder(const QString &text, const RuleSet &rules,
                                 rules, listed, seesAll);
     if (!folder)
         return folder;
-    if (const QString fault = validateFolderLimits(*folder, rules); !fault.isEmpty())
+    if (const QString fault = validateFolderLimits(*folder); !fault.isEmpty())
         return invalidFolder(fault);
     folder->name = nameOfFolder(*folder, rules);
     folder->label =
@@ -448,7 +440,7 @@ std::vector<Scope> grantScopesFor(const ProtectedFolder &folder, const RuleSet &
         return scopes;
     // A grant without a mount only applies outside the default mount through an environment, so add
     // a scope for each such environment.
-    for (const EnvironmentClaim &claim : claimsForStore(folder.place, placed.claims, {})) {
+    for (const EnvironmentClaim &claim : claimsForStore(folder.place, placed.claims)) {
         const api::EnvironmentTarget &target = claim.target;
         if (target.providerType != folder.store.providerType ||
             (target.kvMount && target.kvMount == folder.store.defaultMount))
@@ -464,7 +456,7 @@ std::vector<Scope> grantScopesFor(const ProtectedFolder &folder, const RuleSet &
 QStringList partsOutsideProduction(const ProtectedFolder &folder, const RuleSet &rules)
 {
     QStringList notes;
-    for (const EnvironmentClaim &claim : claimsForStore(folder.place, rules.claims, {})) {
+    for (const EnvironmentClaim &claim : claimsForStore(folder.place, rules.claims)) {
         if (folder.hasAllMounts && claim.target.providerType == folder.store.providerType &&
             claim.environmentType != api::EnvironmentType::Prod)
             notes.append(u"Part of the store will stay in the environment %1, which is not marked "

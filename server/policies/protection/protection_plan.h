@@ -21,8 +21,8 @@ struct ProtectedFolder
     /// The selector of its policy.
     Scope scope = {};
     api::PathCheck check = {};
-    /// True if the store is unnamed or once was, which means that rules without a store name were
-    /// written for it.
+    /// True if the store is or once was `default`. Up to version 0.10.0, that store had no name, so
+    /// its protections have none.
     bool wasNameless = false;
     /// True if the folder is an entire store that has mounts. `place` is then in the default mount.
     bool hasAllMounts = false;

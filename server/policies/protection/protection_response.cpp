@@ -50,9 +50,6 @@ public:
         }
         if (m_outcome.input.production)
             m_response.notes += domain::partsOutsideProduction(m_folder, m_rules);
-        if (m_folder.store.name.isEmpty())
-            addProtectionWarning(m_response, u"The store has no name, so the rules will also cover "
-                                             u"any stores of this type that are added later."_s);
         if (api::factsOf(m_folder.store.providerType).createsDatabaseUsers)
             checkTimedAccess();
         else if (const domain::FolderOwner &owner = m_outcome.owner;

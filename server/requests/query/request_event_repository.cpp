@@ -13,7 +13,7 @@ domain::KeyPage<api::AuditEvent> request_events::pageOfRequest(Transaction &tx,
     // Reads one row more than requested, to detect a next page.
     static const QString listEvents = u"SELECT "_s + auditEventColumns() + uR"(, e.seq,
                coalesce(nullif(u.display_name, ''), u.email, a.name, s.name, '') AS actor_display
-        FROM (SELECT *, api_request_id AS request_id FROM audit_events) e)"_s +
+        FROM (SELECT *, api_call_id AS request_id FROM audit_events) e)"_s +
                                       joinActors + uR"(
         WHERE e.correlation_id = :request_id AND e.status <> 'denied'
           AND (e.resource = 'request:' || :request_id::text

@@ -478,9 +478,6 @@ void RequestQuery::addWarnings(storage::OpenedRequest &opened, domain::KeyVisibi
          u"value_from_link"_s);
     warn(!found.hasLiveAgent, u"no_live_agent"_s);
     warn(found.isUnserved, u"no_agent_for_store"_s);
-    warn(request.storeNames.contains(QString()) && request.clusterName && !request.isSigned() &&
-             !request.storeNames.contains(*request.clusterName),
-         u"store_has_no_name"_s);
     warn(found.isHeldUp, u"earlier_change_waits"_s);
     warn(found.hasLiveAgent && !found.hasGeneratingAgent && !request.generatedValues.isEmpty(),
          u"no_generating_agent"_s);

@@ -86,7 +86,7 @@ const QString anyInspector = uR"(
     r.status = 'pending' AND EXISTS (SELECT FROM agents WHERE jsonb_exists(abilities, 'inspect') AND sb_is_online(agents)) AS has_inspector)"_s;
 
 /// The arguments of sb_agents_for for the request `r`.
-const QString agentsWanted = uR"(r.store_id, r.target_provider_type, r.cluster_name,
+const QString agentsWanted = uR"(r.store_id, r.target_provider_type,
     r.status = 'approved' OR r.generated_values <> '{}' OR r.removed_keys <> '[]' OR r.undoes_id IS NOT NULL
     OR r.deletes_secret OR r.effective_ref ~ '[%?#!\\]')"_s;
 
@@ -220,16 +220,16 @@ QString request_warnings::withServedStores()
 {
     return uR"(
         WITH served AS MATERIALIZED (
-            SELECT *, sb_agents_for(store, provider, name, in_detail) AS agents
+            SELECT *, sb_agents_for(store, provider, in_detail) AS agents
             FROM (SELECT DISTINCT %1 FROM access_requests r WHERE r.id = ANY ((SELECT :ids::uuid[])::uuid[]) AND r.status IN ('pending', 'approved'))
-                AS wanted (store, provider, name, in_detail)) )"_s.arg(agentsWanted);
+                AS wanted (store, provider, in_detail)) )"_s.arg(agentsWanted);
 }
 
 QString request_warnings::columns(RequestExtras extras)
 {
     const QString agents =
         isForList(extras)
-            ? u"(SELECT agents FROM served WHERE (store, provider, name, in_detail) IS NOT DISTINCT FROM (%1))"_s
+            ? u"(SELECT agents FROM served WHERE (store, provider, in_detail) IS NOT DISTINCT FROM (%1))"_s
             : u"sb_agents_for(%1)"_s;
     QStringList list{rival,
                      conditionalCallColumns.arg(agents.arg(agentsWanted), secretFacts(extras))};

@@ -62,7 +62,6 @@ constexpr auto shortWarnings = std::to_array<ShortWarning>({
     {.code = u"environment_gone", .text = u"environment removed"},
     {.code = u"quorum_unreachable", .text = u"too few approvers"},
     {.code = u"no_agent_for_store", .text = u"unknown store"},
-    {.code = u"store_has_no_name", .text = u"unnamed store"},
     {.code = u"no_live_agent", .text = u"no agent online"},
     {.code = u"no_generating_agent", .text = u"agent too old"},
     {.code = u"no_removing_agent", .text = u"agent too old"},

@@ -14,19 +14,31 @@ using namespace Qt::StringLiterals;
 namespace {
 
 const QString selectStores = uR"(
-    WITH meant AS MATERIALIZED (SELECT coalesce(:store_id::uuid, sb_store_called(:provider, :name)) AS id),
+    WITH first_store AS MATERIALIZED (
+        SELECT CASE WHEN :store_id::uuid IS NULL AND coalesce(:name::text, '') = ''
+                         AND NOT EXISTS (SELECT FROM stores WHERE provider_type = :provider AND NOT is_forgotten AND NOT awaits_agent)
+                    THEN sb_first_store_name(:provider) END AS name),
+    meant AS MATERIALIZED (
+        SELECT coalesce(:store_id::uuid, sb_store_called(:provider, :name), sb_store_called(:provider, f.name)) AS id,
+               coalesce(f.name, nullif(:name, '')) AS name, f.name IS NOT NULL AS is_first
+        FROM first_store f),
     candidates AS MATERIALIZED (
-        SELECT s.id, s.name, sb_store_names(s.id) AS names, s.default_mount, s.created_at,
+        SELECT s.id, s.name, sb_store_names(s.id) AS names, s.default_mount, s.created_at, s.awaits_agent,
                (meant.id IS NULL OR :store_id IS NOT NULL) AND sb_is_in_discovered_place(s.id, coalesce(:mount, s.default_mount), :ref) AS is_listed
         FROM meant CROSS JOIN LATERAL (SELECT * FROM stores WHERE id = meant.id
-                                       UNION ALL SELECT * FROM stores WHERE meant.id IS NULL AND NOT is_forgotten OFFSET 0) AS s
+                                       UNION ALL SELECT * FROM stores WHERE meant.id IS NULL AND NOT is_forgotten AND NOT awaits_agent OFFSET 0) AS s
         WHERE s.provider_type = :provider),
     stores_meant AS MATERIALIZED (
         SELECT meant.id IS NOT NULL AS is_meant, jsonb_build_object(
                    'stores', (SELECT jsonb_agg(c ORDER BY c.created_at, c.id) FROM candidates c),
                    'rows', (SELECT jsonb_agg(named) FROM (SELECT id, store_id, cluster_name, kv_mount, status FROM secrets
                                                           WHERE provider_type = :provider AND secret_ref = :ref AND merged_into IS NULL) AS named)) AS found,
-               CASE WHEN EXISTS (SELECT FROM candidates WHERE name = '') THEN sb_unknown_names(:provider) END AS unknown_names,
+               EXISTS (SELECT FROM candidates c WHERE c.awaits_agent) AS awaits_agent, CASE WHEN meant.id IS NULL THEN meant.name END AS missing_store,
+               CASE WHEN meant.id IS NULL AND meant.name IS NOT NULL
+                    THEN (meant.is_first OR sb_is_expected_store(:provider, meant.name))
+                         AND NOT EXISTS (SELECT FROM store_names n WHERE n.provider_type = :provider AND n.name = meant.name) END AS may_add_store,
+               CASE WHEN sb_is_default_store(meant.name) OR EXISTS (SELECT FROM candidates c WHERE sb_is_default_store(c.name))
+                    THEN sb_unknown_names(:provider) END AS unknown_names,
                EXISTS (SELECT FROM agents WHERE jsonb_exists(abilities, 'inspect') AND sb_is_online(agents)) AS has_inspector,
                EXISTS (SELECT FROM current_locks) AS has_locks
         FROM meant) )"_s;
@@ -45,7 +57,10 @@ std::optional<QString> textIfSet(const QJsonValue &value)
 
 SecretContext storesFrom(const Row &row)
 {
-    SecretContext context{.unknownNames = row.textList("unknown_names"_L1),
+    SecretContext context{.awaitsAgent = row.flag("awaits_agent"_L1),
+                          .missingStore = row.optionalText("missing_store"_L1),
+                          .mayAddStore = row.flag("may_add_store"_L1),
+                          .unknownNames = row.textList("unknown_names"_L1),
                           .hasInspector = row.flag("has_inspector"_L1),
                           .hasLocks = row.flag("has_locks"_L1)};
     const QJsonObject found = row.jsonObject("found"_L1);
@@ -73,7 +88,7 @@ std::optional<FirstPlace> findFirstPlace(Transaction &tx, const QUuid &requestId
                                          const QString &providerType)
 {
     static const QString findPlace = uR"(
-        SELECT s.store_id, st.is_forgotten, r.cluster_name, sb_store_called(s.provider_type, r.cluster_name) = s.store_id AS is_name_current,
+        SELECT s.store_id, st.is_forgotten, r.cluster_name,
                CASE WHEN NOT jsonb_exists(r.target_provider_config, 'kvMount') THEN s.kv_mount END AS kv_mount
         FROM access_requests r JOIN secrets s ON s.id = sb_secret_id(r.secret_id) LEFT JOIN stores st ON st.id = s.store_id
         WHERE r.id = ? AND s.provider_type = ?)"_s;
@@ -84,7 +99,6 @@ std::optional<FirstPlace> findFirstPlace(Transaction &tx, const QUuid &requestId
     return FirstPlace{.storeId = row->optionalUuid("store_id"_L1),
                       .isStoreForgotten = row->flag("is_forgotten"_L1),
                       .clusterName = row->optionalText("cluster_name"_L1),
-                      .isNameCurrent = row->flag("is_name_current"_L1),
                       .kvMount = row->optionalText("kv_mount"_L1)};
 }
 

@@ -43,8 +43,6 @@ struct FirstPlace
     bool isStoreForgotten = false;
     /// The name of the store in the earlier request.
     std::optional<QString> clusterName = {};
-    /// `clusterName` still refers to the store `storeId`.
-    bool isNameCurrent = false;
     /// The secret's mount. Set only if the earlier request didn't specify one.
     std::optional<QString> kvMount = {};
 };
@@ -53,12 +51,18 @@ struct SecretContext
 {
     /// The store with the ID or name that was asked for.
     std::optional<StoreFacts> resolvedStore = {};
-    /// Only if `resolvedStore` is unset: all stores of the type that are not forgotten, oldest
-    /// first.
+    /// A request has added `resolvedStore`, and no agent has served it yet.
+    bool awaitsAgent = false;
+    /// Only if `resolvedStore` is unset: all stores of the type that are in use, oldest first.
     std::vector<StoreFacts> stores = {};
+    /// Only if `resolvedStore` is unset: the name that was asked for. If none was and the type has
+    /// no store, the name that its first store should get.
+    std::optional<QString> missingStore = {};
+    /// A request may add `missingStore`.
+    bool mayAddStore = false;
     std::vector<NamesakeRow> rows = {};
     /// Store names that are used by policies and targets for this type but don't match any store.
-    /// Set only if `resolvedStore` or one of `stores` has no name.
+    /// Set only if one of the stores above is `default`.
     QStringList unknownNames = {};
     bool hasInspector = false;
     /// At least one agent has a lock file, for any store.

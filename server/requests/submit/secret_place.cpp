@@ -3,8 +3,10 @@
 #include "server/agents/store_link_repository.h"
 #include "server/inventory/secret_identity_repository.h"
 #include "server/locks/lock_repository.h"
+#include "server/platform/common/selector_keys.h"
 #include "server/policies/policy_resolution.h"
 #include "server/policies/workflow_repository.h"
+#include "shared/api/provider_types.h"
 #include "shared/core/wording.h"
 
 #include <algorithm>
@@ -25,19 +27,26 @@ namespace {
 
 using Coverage = std::function<bool(const ScopeTarget &)>;
 
-std::vector<domain::EnvironmentClaim> claimsAt(const ScopeTarget &bare,
-                                               const SecretContext &context)
+/// Returns the names of nonexistent stores whose rules may be meant for the store of `place`.
+QStringList unknownNamesFor(const ScopeTarget &place, const SecretContext &context)
 {
-    return domain::claimsForStore(bare, context.claims, context.unknownNames);
+    const QString name = place.location.clusterName.value_or(QString());
+    QStringList names = api::isDefaultStore(name) ? context.unknownNames : QStringList();
+    names.removeAll(name);
+    return names;
+}
+
+std::vector<ScopeTarget> missedTargetsAt(const ScopeTarget &bare, const SecretContext &context)
+{
+    return domain::placesOfMissedTargets(bare, context.claims, unknownNamesFor(bare, context));
 }
 
 /// Returns the place with the project and environment whose target covers it, if any.
 Result<ScopeTarget> withOwner(const ScopeTarget &bare, const SecretContext &context)
 {
-    const auto claims = claimsAt(bare, context);
-    if (const auto clear = domain::checkUnambiguous(bare.location, claims); !clear)
+    if (const auto clear = domain::checkUnambiguous(bare.location, context.claims); !clear)
         return failure(clear);
-    return domain::claimedPlace(bare, claims);
+    return domain::claimedPlace(bare, context.claims);
 }
 
 /// Returns the places that a request for `bare` could refer to, and for which `isCovered` returns
@@ -45,14 +54,13 @@ Result<ScopeTarget> withOwner(const ScopeTarget &bare, const SecretContext &cont
 std::vector<ScopeTarget> coveredAt(const ScopeTarget &bare, const SecretContext &context,
                                    const Coverage &isCovered)
 {
-    auto places = domain::candidatePlaces(bare.location, claimsAt(bare, context));
+    auto places = domain::candidatePlaces(bare.location, context.claims);
     for (ScopeTarget &place : places) {
         place.isDefaultMount = bare.isDefaultMount;
-        if (place.location.clusterName == bare.location.clusterName) {
-            place.storeId = bare.storeId;
-            place.storeNames = bare.storeNames;
-        }
+        place.storeId = bare.storeId;
+        place.storeNames = bare.storeNames;
     }
+    places.append_range(missedTargetsAt(bare, context));
     std::erase_if(places, std::not_fn(isCovered));
     return places;
 }
@@ -101,10 +109,8 @@ QStringList quotedNames(const std::vector<const StoreFacts *> &stores)
 {
     constexpr qsizetype maxNamed = 20;
     QStringList names;
-    for (const StoreFacts *store : stores) {
-        if (!store->name.isEmpty())
-            names.append(core::quoted(store->name));
-    }
+    for (const StoreFacts *store : stores)
+        names.append(core::quoted(store->name));
     names.sort();
     return names.mid(0, maxNamed);
 }
@@ -125,29 +131,21 @@ domain::Holding holdingOf(const StoreFacts &store, const Location &sent,
     return holding;
 }
 
-domain::StoreCandidate candidateOf(const StoreFacts &store, const Location &sent,
-                                   const SecretContext &context)
-{
-    return {.holding = holdingOf(store, sent, context),
-            .isUsual = &store == &context.stores.front() && store.name.isEmpty()};
-}
-
 /// Chooses the store for a request that doesn't specify one. If there are several, only those in
 /// which the caller may request the secret are considered, so the result reveals nothing about the
 /// others.
 Result<ScopeTarget> chosenPlace(const NamedSecret &named, const Location &sent,
                                 const SecretContext &context, const Coverage &isCovered)
 {
-    const StoreFacts &oldest = context.stores.front();
     if (context.stores.size() == 1)
-        return placeIn(oldest, sent);
+        return placeIn(context.stores.front(), sent);
     const auto covered = coveredStores(sent, context, isCovered);
     if (covered.empty())
         return notCovered(named.owner, sent, context, isCovered);
     std::vector<domain::StoreCandidate> candidates;
     candidates.reserve(covered.size());
     for (const StoreFacts *store : covered) {
-        candidates.push_back(candidateOf(*store, sent, context));
+        candidates.push_back({.holding = holdingOf(*store, sent, context)});
         // The caller's grants may cover the secret only under a store name or mount that `bare`
         // lacks. In that case, treat the holding as unknown, so that the choice doesn't reveal
         // whether this store has the secret.
@@ -158,42 +156,29 @@ Result<ScopeTarget> chosenPlace(const NamedSecret &named, const Location &sent,
     if (const auto chosen = domain::chooseStore(candidates))
         return placeIn(*covered[*chosen], sent);
 
-    const QStringList names = quotedNames(covered);
-    QStringList sentences{
+    const QString why =
         std::ranges::count(candidates, domain::Holding::Has, &domain::StoreCandidate::holding) > 1
             ? u"This secret exists in more than one store."_s
-            : u"There is more than one store of this type."_s};
-    if (!names.isEmpty())
-        sentences.append(u"Specify the store: %1."_s.arg(core::alternatives(names)));
-    if (std::ranges::any_of(covered, [](const StoreFacts *one) { return one->name.isEmpty(); }))
-        sentences.append(u"To use the unnamed store, choose the secret from the list, or pass an "
-                         u"empty --store to sbctl."_s);
-    return failure(ErrorCode::ClusterAmbiguous, sentences.join(u' '), u"/cluster_name"_s);
+            : u"There is more than one store of this type."_s;
+    return failure(
+        ErrorCode::ClusterAmbiguous,
+        u"%1 Specify the store: %2."_s.arg(why, core::alternatives(quotedNames(covered))),
+        u"/cluster_name"_s);
 }
 
-/// Returns the stores or mounts of the places as `“eu” or “us”`.
-QString candidatesIn(const std::vector<ScopeTarget> &places, std::optional<QString> Location::*part)
-{
-    constexpr qsizetype maxNamed = 20;
-    QStringList names;
-    for (const ScopeTarget &place : places) {
-        if (const auto &name = place.location.*part)
-            names.append(core::quoted(*name));
-    }
-    names.removeDuplicates();
-    return core::alternatives(names.mid(0, maxNamed));
-}
-
-/// For an error that asks for a store or mount: adds the stores or mounts of `places` to each
-/// detail, as suggestions.
+/// For an error that asks for a mount: adds the mounts of `places` to each detail, as suggestions.
 core::Failure withCandidates(core::Error error, const std::vector<ScopeTarget> &places)
 {
+    constexpr qsizetype maxNamed = 20;
+    QStringList mounts;
+    for (const ScopeTarget &place : places) {
+        if (place.location.kvMount)
+            mounts.append(core::quoted(*place.location.kvMount));
+    }
+    mounts.removeDuplicates();
     for (core::ErrorDetail &fault : error.details) {
-        const QString names =
-            candidatesIn(places, fault.pointer == "/cluster_name"_L1 ? &Location::clusterName
-                                                                     : &Location::kvMount);
-        if (error.code == ErrorCode::ClusterAmbiguous && !names.isEmpty())
-            fault.detail += u". Use "_s + names;
+        if (!mounts.isEmpty())
+            fault.detail += u". Use "_s + core::alternatives(mounts.mid(0, maxNamed));
     }
     return failure(std::move(error));
 }
@@ -206,7 +191,6 @@ struct Given
     /// The request must go to the store of the earlier request, but the earlier request has no
     /// store and names none.
     bool isLost = false;
-    bool isNameOutdated = false;
 };
 
 Result<Given> givenFor(storage::Transaction &tx, const NamedSecret &named)
@@ -229,7 +213,6 @@ Result<Given> givenFor(storage::Transaction &tx, const NamedSecret &named)
                     u"The earlier request's store has been forgotten. Create a new request."_s);
             given.storeId = first->storeId;
             given.sent.clusterName = first->clusterName;
-            given.isNameOutdated = first->storeId && !first->isNameCurrent;
             given.isLost = named.needsFirstStore && !first->storeId && !first->clusterName;
         }
     }
@@ -246,28 +229,71 @@ Result<Given> givenFor(storage::Transaction &tx, const NamedSecret &named)
 Result<ScopeTarget> barePlace(const NamedSecret &named, const Given &given,
                               const SecretContext &context, const Coverage &isCovered)
 {
-    if (context.resolvedStore)
-        return placeIn(*context.resolvedStore, given.sent);
-    if (given.sent.clusterName || context.stores.empty())
-        return ScopeTarget{.location = given.sent};
     if (given.isLost)
         return failure(
             ErrorCode::ClusterAmbiguous,
             u"The earlier request cannot be undone or repeated because it did not specify a store, "
             u"and the store it used is unknown. Create a new request."_s);
-    return chosenPlace(named, given.sent, context, isCovered);
+    if (context.resolvedStore)
+        return placeIn(*context.resolvedStore, given.sent);
+    if (!context.missingStore)
+        return chosenPlace(named, given.sent, context, isCovered);
+    ScopeTarget place{.location = given.sent, .storeNames = {*context.missingStore}};
+    place.location.clusterName = context.missingStore;
+    return place;
 }
 
-/// Returns true if the request asks for the unnamed store and must be refused because there is
-/// none. Scripts may pass an empty variable as the store name, so an empty name can still resolve
-/// to a named store. That only happens if the store is the only one of its type, and the type has
-/// never had an unnamed store.
+/// Returns true if the request has an empty store name and must be refused because no store has
+/// that alias. Scripts may pass an empty variable as the store name, so it still means the only
+/// store of a type that has never had a store `default`.
 bool missesUnnamedStore(storage::Transaction &tx, const NamedSecret &named,
                         const SecretContext &context)
 {
     return named.wantsUnnamedStore && !context.resolvedStore &&
            (context.stores.size() > 1 ||
             storage::store_links::findHolder(tx, named.location.providerType, u""_s).has_value());
+}
+
+/// Returns true if the rule for `place` depends on a default mount that no agent has reported yet.
+bool dependsOnMount(storage::Transaction &tx, ScopeTarget place, api::RequestType type)
+{
+    if (place.location.kvMount || !api::hasMounts(place.location.providerType))
+        return false;
+    const auto [policies, workflows] = storage::workflows::listWithPoliciesFor(tx, place);
+    place.isDefaultMount = true;
+    for (const api::Policy &policy : policies) {
+        if (!policy.selector.contains(domain::mountKey))
+            continue;
+        place.location.kvMount = policy.selector.at(domain::mountKey);
+        const auto winner = domain::resolvePolicy(policies, workflows, place, type).policy;
+        if (winner && winner->id == policy.id)
+            return true;
+    }
+    return false;
+}
+
+/// Returns the value of SecretPlace::storeRefusal.
+std::optional<core::Error> storeRefusalAt(storage::Transaction &tx, const NamedSecret &named,
+                                          const ScopeTarget &place, const SecretContext &context,
+                                          const Coverage &isCovered)
+{
+    if (context.missingStore && !context.mayAddStore) {
+        const QStringList choices = quotedNames(coveredStores(named.location, context, isCovered));
+        const QString advice = choices.isEmpty()
+                                   ? u"Check the name, or start an agent for that store first."_s
+                                   : u"Use %1."_s.arg(core::alternatives(choices));
+        return failure(ErrorCode::InvalidTarget,
+                       u"Unknown store %1. %2"_s.arg(core::quoted(*context.missingStore), advice),
+                       u"/cluster_name"_s)
+            .error();
+    }
+    if ((context.missingStore || context.awaitsAgent) && dependsOnMount(tx, place, named.type))
+        return failure(
+                   ErrorCode::ClusterAmbiguous,
+                   u"This secret's rule depends on its mount, and the store has no agent yet to report a default. Specify the mount."_s,
+                   u"/target_provider_config/kvMount"_s)
+            .error();
+    return std::nullopt;
 }
 
 void addRow(SecretPlace &found, const SecretContext &context)
@@ -301,7 +327,7 @@ std::vector<PlaceInStore> placesInStores(storage::Transaction &tx, const Locatio
         SecretPlace found{.place = coveredAt(placeIn(store, sent), context, isAny).front()};
         addRow(found, context);
         places.push_back({.place = std::move(found.place),
-                          .candidate = candidateOf(store, sent, context),
+                          .candidate = {.holding = holdingOf(store, sent, context)},
                           .isOnlyOfType = context.stores.size() == 1,
                           .secretId = found.secretId,
                           .wasSeen = found.wasSeen});
@@ -312,14 +338,17 @@ std::vector<PlaceInStore> placesInStores(storage::Transaction &tx, const Locatio
 bool missesStoreNameOfRule(storage::Transaction &tx, const ScopeTarget &place,
                            api::RequestType type, const SecretContext &context)
 {
-    if (!place.storeId || place.location.clusterName || context.unknownNames.isEmpty())
+    const QStringList unknownNames = unknownNamesFor(place, context);
+    if (unknownNames.isEmpty())
         return false;
-    if (domain::missesTarget(place, claimsAt(place, context), context.unknownNames))
+    if (!missedTargetsAt(place, context).empty())
         return true;
     auto named = withOwner(place, context);
     if (!named)
         return false;
-    named->storeNames += context.unknownNames;
+    // Rules only look at `storeNames` if the place has a store, which may not have been added yet.
+    named->storeId = place.storeId.value_or(QUuid());
+    named->storeNames += unknownNames;
     auto [policies, workflows] = storage::workflows::listWithPoliciesFor(tx, *named);
     const auto policy = domain::resolvePolicy(std::move(policies), workflows, *named, type).policy;
     return policy && domain::missesStoreNameOfPolicy(place, *policy);
@@ -340,19 +369,22 @@ Result<SecretPlace> findPlace(storage::Transaction &tx, const NamedSecret &named
     if (!bare)
         return failure(bare);
     auto target = withOwner(*bare, context);
-    const auto places = target ? std::vector<ScopeTarget>() : coveredAt(*bare, context, isCovered);
-    if (target ? !isCovered(*target) : places.empty())
+    const auto places = coveredAt(*bare, context, isCovered);
+    if (places.empty())
         return notCovered(named.owner, given->sent, context, isCovered);
     if (missesUnnamedStore(tx, named, context))
-        return failure(ErrorCode::ClusterAmbiguous,
-                       u"There is no unnamed store of this type. Specify the store."_s,
-                       u"/cluster_name"_s);
+        return failure(
+            ErrorCode::ClusterAmbiguous,
+            u"An empty store name means the store “default”, which does not exist for this type. Specify the store."_s,
+            u"/cluster_name"_s);
     if (missesStoreNameOfRule(tx, *bare, named.type, context))
-        return failure(ErrorCode::ClusterAmbiguous,
-                       u"A policy or target for this secret refers to a store that does not exist, "
-                       u"and this request's store has no name. An administrator must give the "
-                       u"store that name with “sbctl store rename” or correct the rule."_s,
-                       u"/cluster_name"_s);
+        return failure(
+            ErrorCode::ClusterAmbiguous,
+            u"A policy or target for this secret refers to a store that does not exist, "
+            u"and may be meant for the store %1. Specify another store, or ask an administrator "
+            u"to correct the rule or run “sbctl store rename”."_s.arg(
+                core::quoted(bare->location.clusterName.value())),
+            u"/cluster_name"_s);
     if (!target)
         return withCandidates(target.error(), places);
     if (const auto expected = domain::checkExpectedOwner(named.owner, *target); !expected)
@@ -361,14 +393,11 @@ Result<SecretPlace> findPlace(storage::Transaction &tx, const NamedSecret &named
         return failure(ErrorCode::InvalidValue,
                        u"This secret's project is archived. Ask an administrator to restore it."_s,
                        u"/project_id"_s);
-    SecretPlace found{.place = std::move(*target),
-                      .hasInspector = context.hasInspector,
-                      .isNameOutdated = given->isNameOutdated};
+    SecretPlace found{.place = std::move(*target), .hasInspector = context.hasInspector};
     if (context.hasLocks)
         found.locks = storage::locks::listAt(tx, found.place.storeId, found.place.location);
     found.isLocked = domain::lockingAgentOf(found.locks).has_value();
-    if (!found.place.storeId)
-        found.otherStores = quotedNames(coveredStores(given->sent, context, isCovered));
+    found.storeRefusal = storeRefusalAt(tx, named, found.place, context, isCovered);
     addRow(found, context);
     return found;
 }

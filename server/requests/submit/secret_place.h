@@ -14,6 +14,7 @@ namespace sb::services {
 
 struct SecretPlace
 {
+    /// Has no `storeId` if the store doesn't exist.
     domain::ScopeTarget place = {};
     /// Unset if the place has no row yet.
     std::optional<QUuid> secretId = {};
@@ -27,12 +28,10 @@ struct SecretPlace
     bool isLocked = false;
     /// The lock files of the store's agents, with only the entries that cover this secret.
     domain::StoreLocks locks = {};
-    /// The request uses the store name from an earlier request, but that name no longer refers to
-    /// the same store.
-    bool isNameOutdated = false;
-    /// If the submitted name matches no store: the quoted names of the stores in which the caller
-    /// may request the secret.
-    QStringList otherStores = {};
+    /// Why a request can't be submitted although its place is known. This is only set if the store
+    /// isn't in use yet, and doesn't keep anyone from previewing the place's rules.
+    std::optional<core::Error> storeRefusal = {};
+};
 };
 
 /// How a request identifies its secret.
@@ -49,6 +48,7 @@ struct NamedSecret
     /// The request is an undo or a repeat reveal, and so must go to the store of the earlier
     /// request.
     bool needsFirstStore = false;
+    /// The request is for the store with the empty alias, which is or once was `default`.
     bool wantsUnnamedStore = false;
     /// The agent that the signed order is for. The order uses the store name reported by this
     /// agent, which may differ from the store's name on the server.
@@ -87,14 +87,14 @@ struct PlaceInStore
                                                        const domain::Location &sent,
                                                        const std::optional<QUuid> &onlyStore);
 
-/// Returns true if the store of `place` is unnamed, and a policy or target would apply to the
+/// Returns true if the store of `place` is `default`, and a policy or target would apply to the
 /// secret if the store had one of `context.unknownNames`. The rule's author may have meant this
 /// store, so the request must not fall back to other rules.
 [[nodiscard]] bool missesStoreNameOfRule(storage::Transaction &tx, const domain::ScopeTarget &place,
                                          api::RequestType type,
                                          const storage::SecretContext &context);
 
-/// Returns the ID of the secret, and adds its row if there is none.
+/// Returns the ID of the secret, and adds its row if there is none. Its store must exist.
 [[nodiscard]] QUuid secretAt(storage::Transaction &tx, const SecretPlace &found);
 
 } // namespace sb::services

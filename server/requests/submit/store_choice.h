@@ -21,9 +21,6 @@ enum class Holding {
 struct StoreCandidate
 {
     Holding holding = Holding::NotKnown;
-    /// The store is unnamed and is the oldest of its type. Requests that don't specify a store have
-    /// always gone to this one.
-    bool isUsual = false;
 };
 
 /// Chooses among the candidates when a type has several stores. Returns the store's index, or

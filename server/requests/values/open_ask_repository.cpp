@@ -24,7 +24,7 @@ const QString selectWanted = uR"(
            r.target_provider_type AS provider_type, r.cluster_name, r.kv_mount, r.effective_ref, r.store_id, r.environment,
            (SELECT p.name FROM projects p WHERE p.id = r.project_id) AS project_name,
            nullif(sb_requester_has_access(r, ARRAY[a.key_name]), false) AS requester_has_access,
-           least(r.expires_at, a.link_valid_until) AS expires_at, r.created_at
+           least(r.expires_at, a.link_deadline) AS expires_at, r.created_at
     FROM open_asks a, access_requests r JOIN users u ON u.id = r.requester_id
     WHERE )"_s + takesValues;
 
@@ -60,7 +60,7 @@ std::vector<api::WantedValue> open_asks::listFor(Transaction &tx, const QUuid &u
 std::optional<api::WantedValue> open_asks::findByLink(Transaction &tx, const QByteArray &linkHash)
 {
     static const QString findWanted =
-        selectWanted + u" AND a.link_hash = ? AND a.link_valid_until > clock_timestamp()"_s;
+        selectWanted + u" AND a.link_hash = ? AND a.link_deadline > clock_timestamp()"_s;
 
     return objectFrom<api::WantedValue>(tx.queryRow(findWanted, {linkHash}));
 }
@@ -70,13 +70,13 @@ std::optional<core::Timestamp> open_asks::setLink(Transaction &tx, const QUuid &
                                                   const QByteArray &linkHash, qint64 seconds)
 {
     static const QString replaceLink = uR"(
-        UPDATE open_asks a SET link_hash = ?, link_valid_until = least(r.expires_at, now() + ?::bigint * interval '1 second')
+        UPDATE open_asks a SET link_hash = ?, link_deadline = least(r.expires_at, now() + ?::bigint * interval '1 second')
         FROM access_requests r
         WHERE a.request_id = ? AND a.key_name = ? AND a.user_id IS NULL AND )"_s +
-                                       takesValues + u" RETURNING a.link_valid_until"_s;
+                                       takesValues + u" RETURNING a.link_deadline"_s;
 
     const auto row = tx.queryRow(replaceLink, {linkHash, seconds, requestId, keyName});
-    return row ? std::optional(row->time("link_valid_until"_L1)) : std::nullopt;
+    return row ? std::optional(row->time("link_deadline"_L1)) : std::nullopt;
 }
 
 bool open_asks::take(Transaction &tx, const QUuid &requestId, const QString &keyName,
@@ -85,7 +85,7 @@ bool open_asks::take(Transaction &tx, const QUuid &requestId, const QString &key
     static const QString deleteAsk = uR"(
         DELETE FROM open_asks a USING access_requests r
         WHERE a.request_id = ? AND a.key_name = ?
-          AND (a.user_id = ? OR a.link_hash = ? AND a.link_valid_until > clock_timestamp()) AND )"_s +
+          AND (a.user_id = ? OR a.link_hash = ? AND a.link_deadline > clock_timestamp()) AND )"_s +
                                      takesValues;
 
     return tx.execute(deleteAsk, {requestId, keyName, userId, linkHash}) == 1;
@@ -95,7 +95,7 @@ int open_asks::endLinksOf(Transaction &tx, const QUuid &requesterId)
 {
     static const QString endLinks = uR"(
         UPDATE open_asks a SET link_hash = NULL FROM access_requests r
-        WHERE r.id = a.request_id AND r.requester_id = ? AND r.status = 'pending' AND a.link_hash IS NOT NULL AND a.link_valid_until > now())"_s;
+        WHERE r.id = a.request_id AND r.requester_id = ? AND r.status = 'pending' AND a.link_hash IS NOT NULL AND a.link_deadline > now())"_s;
 
     return static_cast<int>(tx.execute(endLinks, {requesterId}));
 }

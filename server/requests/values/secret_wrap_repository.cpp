@@ -230,14 +230,14 @@ int wraps::remindOfValues(Transaction &tx, int limit)
     static const QString remind = uR"(
         WITH due AS (
             SELECT w.id FROM secret_wraps w JOIN access_requests r ON r.id = w.request_id
-            WHERE w.shredded_at IS NULL AND w.consumed_at IS NULL AND w.reminder_queued_at IS NULL
+            WHERE w.shredded_at IS NULL AND w.consumed_at IS NULL AND w.reminder_added_at IS NULL
               AND w.expires_at > now() AND w.expires_at - now() < (w.expires_at - w.created_at) / 4
               AND r.type = 'read' AND r.status = 'executed'
             ORDER BY w.expires_at
             LIMIT ?
             FOR UPDATE OF w SKIP LOCKED),
         reminded AS (
-            UPDATE secret_wraps SET reminder_queued_at = now() WHERE id IN (SELECT id FROM due) RETURNING request_id),
+            UPDATE secret_wraps SET reminder_added_at = now() WHERE id IN (SELECT id FROM due) RETURNING request_id),
         told AS (
             INSERT INTO notification_outbox (request_id, event, channel)
             SELECT r.id, 'expiring',

@@ -68,31 +68,31 @@ private Q_SLOTS:
         VERIFY_MATCH(text, u"sbctl job discover vault --store eu"_s);
     }
 
-    void createWithoutStoreLeavesClusterNameEmpty()
+    void createRequiresStore()
     {
-        VERIFY_MATCH(shown(u"agent create any"_s), u"\nSB_CLUSTER_NAME=\n"_s);
+        VERIFY_MATCH(piped(u"agent create any"_s).ending(), u"^2 .*with --store"_s);
     }
 
     void pipedAndJsonOutputOmitSettings()
     {
-        VERIFY_MATCH(QString::fromUtf8(piped(u"agent create piped"_s).out),
+        VERIFY_MATCH(QString::fromUtf8(piped(u"agent create piped --store eu"_s).out),
                      u"\\Aid .*\nsecret .*\n\\z"_s);
-        QVERIFY(!shown(u"agent create json -o json"_s).contains(u"SB_"));
+        QVERIFY(!shown(u"agent create json --store eu -o json"_s).contains(u"SB_"));
     }
 
     void unknownStoreTypePromptsBeforeCreatingAgent()
     {
-        const QString line = u"agent create bao --provider openbao"_s;
+        const QString line = u"agent create bao --provider openbao --store eu"_s;
         QCOMPARE(runWithPrompt(line, "For OpenBao, use “vault”", ""), 1);
         QCOMPARE(runWithPrompt(line, "not a known store type", "y"), 0);
-        VERIFY_MATCH(piped(u"agent create newer --provider newer --yes"_s).ending(),
+        VERIFY_MATCH(piped(u"agent create newer --provider newer --store eu --yes"_s).ending(),
                      u"^0 .*not a known store type"_s);
     }
 
     void revokingAgentPromptsForConfirmation()
     {
         for (const QString &name : {u"asked"_s, u"unasked"_s})
-            QCOMPARE(piped(u"agent create "_s + name).exitCode, 0);
+            QCOMPARE(piped(u"agent create --store eu "_s + name).exitCode, 0);
         QCOMPARE(runWithPrompt(u"agent revoke asked"_s, "never be able to connect again", ""), 1);
         QVERIFY(!piped(u"agent list"_s).out.contains("revoked"));
         QCOMPARE(runWithPrompt(u"agent revoke asked"_s, "never be able to connect again", "y"), 0);

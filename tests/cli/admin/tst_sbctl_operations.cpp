@@ -64,10 +64,9 @@ void TestSbctlOperations::doctorWarnsAboutInconsistentStoreNames()
         INSERT INTO agents (name, secret_hash, stores)
         VALUES ('v1', sha256('1'), '[{"provider_type":"vault","cluster_name":"eu"}]'),
                ('v2', sha256('2'), '[{"provider_type":"vault"}]'))");
-    QVERIFY2(
-        two.contains(u"The vault agents report 2 stores: an unnamed store (v2) and “eu” (v1). Use "
-                     u"the same SB_CLUSTER_NAME for all agents that serve the same store."),
-        qPrintable(two));
+    QVERIFY2(two.contains(u"The vault agents report 2 stores: “default” (v2) and “eu” (v1). Use "
+                          u"the same SB_CLUSTER_NAME for all agents that serve the same store."),
+             qPrintable(two));
     QVERIFY2(two.contains(u"create each agent with --store."), qPrintable(two));
     QVERIFY(afterwards(R"(UPDATE agents SET scope = '{"cluster":"us"}' WHERE name = 'v2')")
                 .contains(u"“eu” (v1) and “us” (v2)"));
@@ -154,8 +153,8 @@ void TestSbctlOperations::kmsRewrapReportsUndecryptableValues()
 
 void TestSbctlOperations::agentRotateIssuesNewSecret()
 {
-    const SbctlRun minted =
-        m_fixture->run(u"admin"_s, {u"agent"_s, u"create"_s, u"turning"_s, u"-o"_s, u"json"_s});
+    const SbctlRun minted = m_fixture->run(
+        u"admin"_s, {u"agent"_s, u"create"_s, u"turning"_s, u"--store=eu"_s, u"-o"_s, u"json"_s});
     QCOMPARE(minted.exitCode, 0);
     const SbctlRun agents = m_fixture->run(u"admin"_s, {u"agent"_s, u"list"_s, u"-o"_s, u"json"_s});
     const QString id = agents.json().toArray().last()[u"id"].toString();

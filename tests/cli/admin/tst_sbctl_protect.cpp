@@ -22,7 +22,8 @@ public:
     TwoStores()
     {
         login(u"admin"_s);
-        const QJsonValue agent = runLine(u"admin"_s, u"agent create edge -o json"_s).json();
+        const QJsonValue agent =
+            runLine(u"admin"_s, u"agent create edge --store eu --store us -o json"_s).json();
         const test::Reply reply =
             test::HttpCaller(programs.url())
                 .send(

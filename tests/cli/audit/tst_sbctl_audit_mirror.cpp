@@ -244,8 +244,8 @@ private Q_SLOTS:
         QTest::addColumn<QString>("expected");
         for (const char *assignment :
              {"actor = 'system'", "action = 'other'", "resource = 'other'", "status = 'success'",
-              "correlation_id = gen_random_uuid()", R"(metadata = '{"a":1}')",
-              "api_request_id = 'x'", "occurred_at = occurred_at + interval '1 microsecond'"})
+              "correlation_id = gen_random_uuid()", R"(metadata = '{"a":1}')", "api_call_id = 'x'",
+              "occurred_at = occurred_at + interval '1 microsecond'"})
             QTest::newRow(assignment) << QByteArray(assignment) << u"1, changed middle"_s;
         QTest::newRow("id") << "id = gen_random_uuid()"_ba
                             << u"1, backdated middle, missing middle"_s;

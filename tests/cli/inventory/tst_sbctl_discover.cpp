@@ -73,13 +73,14 @@ private Q_SLOTS:
                  u"succeeded"_s);
     }
 
-    void unnamedStoreIsDiscoveredAndFailureIsReported()
+    void defaultStoreIsDiscoveredAndFailureIsReported()
     {
         Kv2Server vault;
         vault.put("kv/data/a", R"({"K":"v"})");
         const QTemporaryDir directory;
         const QString identity = directory.filePath(u"identity"_s);
-        QCOMPARE(admin({u"agent"_s, u"create"_s, u"nameless"_s, u"--identity-file"_s, identity})
+        QCOMPARE(admin({u"agent"_s, u"create"_s, u"nameless"_s, u"--store=default"_s,
+                        u"--identity-file"_s, identity})
                      .exitCode,
                  0);
         const AgentProcess agent({{u"SB_CP_ENDPOINT"_s, m_fixture->server},

@@ -413,8 +413,10 @@ private Q_SLOTS:
         vault.put("kv/data/shop/db", R"({"K":"old"})");
         const QTemporaryDir directory;
         const QString identity = directory.filePath(u"identity"_s);
-        QCOMPARE(
-            admin(u"agent create edge --provider vault --identity-file "_s + identity).exitCode, 0);
+        QCOMPARE(admin(u"agent create edge --provider vault --store default --identity-file "_s +
+                       identity)
+                     .exitCode,
+                 0);
         const AgentProcess agent({{u"SB_CP_ENDPOINT"_s, m_fixture->server},
                                   {u"SB_INSECURE_TRANSPORT"_s, u"true"_s},
                                   {u"SB_IDENTITY_FILE"_s, identity},
@@ -426,9 +428,9 @@ private Q_SLOTS:
             QJsonDocument::fromJson(trail.split('\n').last())[u"position"].toString();
         const auto events = open(u"admin"_s, u"events --last-id "_s + position);
         QCOMPARE(admin(u"job discover vault --wait"_s).exitCode, 0);
-        QVERIFY2(events->has("discovery.upsert  store without a name  "), events->shown());
+        QVERIFY2(events->has("discovery.upsert  cluster:default  "), events->shown());
         VERIFY_MATCH(m_fixture->shownBy(u"admin"_s, u"audit --action discovery.upsert"_s),
-                     u"the unnamed store"_s);
+                     u"the store default"_s);
         for (const auto &[path, why] : {std::pair(u"kv/shop/db"_s, "To change the existing secret"),
                                         std::pair(u"shop/a%41"_s, "A Vault name must not")}) {
             const auto refused = open(u"developer"_s, u"request patch vault --key K "_s + path);

@@ -33,12 +33,15 @@ private:
         sendAs(name, "POST", u"heartbeat"_s, R"({"stores":[)" + store + ']' + more + '}');
     }
 
-    /// Creates the agent at its first call.
+    void create(const QString &name, const QString &stores)
+    {
+        m_agents[name] =
+            admin(u"agent create -o json %1 --store %2"_s.arg(name, stores)).json().toObject();
+    }
+
     void sendAs(const QString &name, const QByteArray &method, const QString &route,
                 const QByteArray &body)
     {
-        if (!m_agents.contains(name))
-            m_agents[name] = admin(u"agent create -o json "_s + name).json().toObject();
         const QJsonObject &agent = m_agents.at(name);
         const Reply reply =
             HttpCaller(m_fixture->programs.url())
@@ -58,6 +61,9 @@ private Q_SLOTS:
         m_fixture = std::make_unique<SbctlFixture>();
         for (const QString &role : {u"admin"_s, u"developer"_s})
             m_fixture->login(role);
+        create(u"edge"_s, u"eu"_s);
+        create(u"plain"_s, u"default"_s);
+        create(u"local"_s, u"here"_s);
         report(u"edge"_s, R"({"provider_type":"vault","cluster_name":"eu","default_mount":"kv"})");
         report(u"plain"_s,
                R"({"provider_type":"vault","default_mount":"kv","trouble":"Vault is sealed."})");
@@ -70,8 +76,8 @@ private Q_SLOTS:
     {
         const QString list = shown(u"store list"_s);
         VERIFY_MATCH(list, uR"(vault +eu +\d +0 +kv +1 h)"_s);
-        VERIFY_MATCH(list, uR"(\nvault \(no name\): .*Vault is sealed)"_s);
-        QCOMPARE(admin(u"store list -o json"_s).json()[1][u"name"], u""_s);
+        VERIFY_MATCH(list, uR"(\nvault “default”: .*Vault is sealed)"_s);
+        QCOMPARE(admin(u"store list -o json"_s).json()[1][u"name"], u"default"_s);
         VERIFY_MATCH(shown(u"store show vault eu"_s),
                      uR"(default mount: +kv\n(.*\n)+edge +active +kv)"_s);
     }
@@ -100,9 +106,9 @@ private Q_SLOTS:
         QCOMPARE(store(u"file"_s)[u"name"], u"here"_s);
         QCOMPARE(store(store(u"vault eu"_s)[u"id"].toString().first(8))[u"name"], u"eu"_s);
         const QStringList unnamed{u"store"_s, u"show"_s, u"-ojson"_s, u"vault"_s, u""_s};
-        QCOMPARE(m_fixture->run(u"admin"_s, unnamed).json()[u"name"], u""_s);
+        QCOMPARE(m_fixture->run(u"admin"_s, unnamed).json()[u"name"], u"default"_s);
         VERIFY_MATCH(admin(u"store forget vault"_s).ending(),
-                     uR"(^2 sbctl: 2 stores match.*\n.*vault “eu”\n.*vault \(no name\))"_s);
+                     uR"(^2 sbctl: 2 stores match.*\n.*vault “eu”\n.*vault “default”)"_s);
         VERIFY_MATCH(admin(u"store show file hree"_s).ending(), u"^5 .*Did you mean “here”"_s);
         // An empty variable of a script does not name the only store of the type.
         QCOMPARE(m_fixture->run(u"admin"_s, {u"store"_s, u"forget"_s, u"file"_s, u""_s}).exitCode,
@@ -148,7 +154,7 @@ private Q_SLOTS:
         // The server has tried the change, or there would be a remark.
         QCOMPARE(planned.ending(), u"1 "_s);
         QCOMPARE(QString::fromUtf8(planned.out),
-                 u"~ store vault (no name)\n    auto_discover: true → false\n"_s);
+                 u"~ store vault default\n    auto_discover: true → false\n"_s);
         QCOMPARE(m_fixture->runLine(u"developer"_s, u"apply --yes -f -"_s, off).exitCode, 4);
         QCOMPARE(admin(u"apply --yes --prune -f -"_s, off).ending(), u"0 "_s);
         const QJsonArray stores = admin(u"store list -o json"_s).json().toArray();
@@ -170,7 +176,7 @@ private Q_SLOTS:
                      u"^2 .*“auto_discover” is missing"_s);
     }
 
-    void discoveryWithoutStoreNameTargetsUnnamedStore()
+    void discoveryWithoutStoreNameTargetsDefaultStore()
     {
         report(u"plain"_s, R"({"provider_type":"vault","default_mount":"kv"})");
         const auto agentOf = [&](const QString &store) {
@@ -182,15 +188,14 @@ private Q_SLOTS:
         QVERIFY(agentOf(u"file"_s).isUndefined());
     }
 
-    /// That store is the newer one, so a request without a name is refused.
-    void emptyStoreOptionSelectsUnnamedStore()
+    void emptyStoreOptionSelectsDefaultStore()
     {
         const QString read = u"request read vault shop/db --justification look -o json"_s;
-        VERIFY_MATCH(m_fixture->runLine(u"developer"_s, read).ending(), u"empty --store"_s);
+        VERIFY_MATCH(m_fixture->runLine(u"developer"_s, read).ending(), u"“default” or “eu”"_s);
         const QJsonValue request =
             m_fixture->run(u"developer"_s, read.split(u' ') + QStringList{u"--cluster"_s, u""_s})
                 .json();
-        QCOMPARE(request[u"unnamed_store"], true);
+        QCOMPARE(request[u"cluster_name"], u"default"_s);
         const QString correct =
             u"request correct --justification again -o json "_s + request[u"id"].toString();
         QCOMPARE(m_fixture->runLine(u"developer"_s, correct).json()[u"store_id"],
@@ -221,13 +226,14 @@ private Q_SLOTS:
         sendAs(u"plain"_s, "PUT", u"lock"_s,
                QJsonDocument(QJsonObject{{u"lock"_s, lockFor({u"ana"_s})}}).toJson());
         const QString locks = u"Agent “plain” locks “kv/prod/”"_s;
-        VERIFY_MATCH(shown(u"store list"_s), uR"(\nvault \(no name\): )"_s + locks);
+        VERIFY_MATCH(shown(u"store list"_s), uR"(\nvault “default”: )"_s + locks);
         VERIFY_MATCH(QString::fromUtf8(admin(u"store list"_s).out), locks);
         QVERIFY(!shown(u"doctor"_s).contains(u"bypass"));
+        create(u"twin"_s, u"default"_s);
         report(u"twin"_s, unnamed);
         VERIFY_MATCH(
             shown(u"doctor"_s),
-            uR"(warn +stores: +vault \(no name\): The server can bypass the lock because “twin”)"_s);
+            uR"(warn +stores: +vault “default”: The server can bypass the lock because “twin”)"_s);
         QCOMPARE(admin(u"agent revoke twin"_s).exitCode, 0);
         QVERIFY(!shown(u"doctor"_s).contains(u"bypass"));
     }
@@ -273,6 +279,7 @@ private Q_SLOTS:
         const auto reportAs = [&](const QByteArray &name) {
             report(u"cloud"_s, R"({"provider_type":"aws-sm","cluster_name":")" + name + "\"}");
         };
+        create(u"cloud"_s, u"one --store three"_s);
         reportAs("one");
         QCOMPARE(admin(u"store rename aws-sm one two"_s).out, "renamed\n"_ba);
         VERIFY_MATCH(shown(u"store show aws-sm one"_s), uR"(name: +two\n(.*\n)*aliases: +one)"_s);
@@ -297,6 +304,7 @@ private Q_SLOTS:
 
     void aFileCanNameAStoreByItsAlias()
     {
+        create(u"moved"_s, u"old"_s);
         report(u"moved"_s, R"({"provider_type":"gcp-sm","cluster_name":"old"})");
         const QByteArray exported = admin(u"export --stores"_s).out;
         QCOMPARE(admin(u"store rename gcp-sm old new"_s).exitCode, 0);
@@ -339,8 +347,7 @@ private Q_SLOTS:
     void aliasCannotBeDroppedUntilItsAgentIsRevoked()
     {
         const auto start = [&](const QString &agent, const QString &name) {
-            m_agents[agent] =
-                admin(u"agent create -o json %1 --store %2"_s.arg(agent, name)).json().toObject();
+            create(agent, name);
             report(agent, R"({"provider_type":"file","cluster_name":")" + name.toUtf8() + "\"}");
         };
         const QString drop = u"store drop-alias file north"_s;

@@ -333,13 +333,14 @@ void TestSbctl::agentsCanBeCreatedListedAndRevoked()
 {
     QTemporaryDir dir;
     const QString identity = dir.filePath(u"identity.json"_s);
-    const SbctlRun minted =
-        m_fixture->run(u"admin"_s, {u"agent"_s, u"create"_s, u"edge"_s, u"--provider"_s, u"vault"_s,
-                                    u"--identity-file"_s, identity, u"-o"_s, u"json"_s});
+    const SbctlRun minted = m_fixture->run(
+        u"admin"_s, {u"agent"_s, u"create"_s, u"edge"_s, u"--provider"_s, u"vault"_s,
+                     u"--store=eu"_s, u"--identity-file"_s, identity, u"-o"_s, u"json"_s});
     QVERIFY2(minted.exitCode == 0, minted.error.constData());
     QCOMPARE(minted.error, QByteArray());
-    const SbctlRun mistyped = m_fixture->run(
-        u"admin"_s, {u"agent"_s, u"create"_s, u"typo"_s, u"--provider"_s, u"vualt"_s, u"--yes"_s});
+    const SbctlRun mistyped =
+        m_fixture->run(u"admin"_s, {u"agent"_s, u"create"_s, u"typo"_s, u"--provider"_s, u"vualt"_s,
+                                    u"--store=eu"_s, u"--yes"_s});
     QCOMPARE(mistyped.exitCode, 0);
     QVERIFY2(mistyped.error.contains("Did you mean “vault”?"), mistyped.error.constData());
     const QString id = idFrom(minted);
@@ -353,8 +354,8 @@ void TestSbctl::agentsCanBeCreatedListedAndRevoked()
     QCOMPARE(file.permissions() & (QFile::ReadGroup | QFile::ReadOther), QFile::Permissions());
     // A failed call must not change the existing file.
     QCOMPARE(m_fixture
-                 ->run(u"developer"_s,
-                       {u"agent"_s, u"create"_s, u"edge-2"_s, u"--identity-file"_s, identity})
+                 ->run(u"developer"_s, {u"agent"_s, u"create"_s, u"edge-2"_s, u"--store=eu"_s,
+                                        u"--identity-file"_s, identity})
                  .exitCode,
              4);
     QCOMPARE(QFile(identity).size(), file.size());

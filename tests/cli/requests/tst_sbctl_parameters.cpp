@@ -244,8 +244,9 @@ private Q_SLOTS:
 
     void usingSsmAsStoreTypeSuggestsAwsParams()
     {
-        for (const QString &line : {u"request read %1 /shop/dev/TOKEN --reason x"_s,
-                                    u"job discover %1"_s, u"agent create for-%1 --provider %1"_s}) {
+        for (const QString &line :
+             {u"request read %1 /shop/dev/TOKEN --reason x"_s, u"job discover %1"_s,
+              u"agent create for-%1 --provider %1 --store new"_s}) {
             for (const QString &type : {u"aws-ssm"_s, u"ssm"_s})
                 VERIFY_MATCH(outputOf(line.arg(type)),
                              u"For AWS Parameter Store, use “?aws-params"_s);

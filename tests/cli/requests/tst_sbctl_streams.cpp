@@ -131,7 +131,8 @@ private Q_SLOTS:
         QTest::newRow("help") << u"\"$0\" --help | true"_s << 0 << false;
         QTest::newRow("a list, full") << u"\"$0\" role list >/dev/full"_s << 1 << true;
         QTest::newRow("an export, full") << u"\"$0\" audit export >/dev/full"_s << 1 << true;
-        QTest::newRow("an agent's secret") << u"\"$0\" agent create x | true"_s << 1 << true;
+        QTest::newRow("an agent's secret")
+            << u"\"$0\" agent create x --store eu | true"_s << 1 << true;
         QTest::newRow("a password")
             << u"\"$0\" user add x@example.org -o json | true"_s << 1 << true;
         QTest::newRow("a secret that is shown once")

@@ -295,8 +295,9 @@ private Q_SLOTS:
         const ScriptedHttpServer server([](const ScriptedRequest &) {
             return ScriptedResponse{.status = 409, .body = R"({"error":"conflict","detail":"x"})"};
         });
-        for (const QString &option : {u"--token"_s, u"--cluster=eu"_s}) {
-            const Run refused = run(server, {u"agent"_s, u"create"_s, u"edge-1"_s, option});
+        for (const QString &option : {u"--token"_s, u"--yes"_s}) {
+            const Run refused =
+                run(server, {u"agent"_s, u"create"_s, u"edge-1"_s, u"--store=eu"_s, option});
             QCOMPARE(refused.exitCode, 6);
             QVERIFY2(refused.error.contains("sbctl agent rotate edge-1 --identity-file"),
                      refused.error.constData());
@@ -310,9 +311,10 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("body");
         const QByteArray agent = "/api/v1/agents/00000000-0000-4000-8000-00000000000a/rotate";
         const QByteArray tokens = "/api/v1/users/00000000-0000-4000-8000-00000000000a/tokens";
-        QTest::newRow("provider") << u"agent create x --provider file"_s << "/api/v1/agents"_ba
+        QTest::newRow("provider") << u"agent create x --provider file --store eu"_s
+                                  << "/api/v1/agents"_ba
                                   << R"("providers":["file"])"_ba;
-        QTest::newRow("token") << u"agent create x --token --valid 2h"_s
+        QTest::newRow("token") << u"agent create x --store eu --token --valid 2h"_s
                                << "/api/v1/agents/enrollments"_ba
                                << R"("valid_seconds":7200)"_ba;
         QTest::newRow("grace") << u"agent rotate 00000000-0000-4000-8000-00000000000a --grace 60"_s

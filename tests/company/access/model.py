@@ -21,7 +21,7 @@ ELSEWHERE = "elsewhere/"
 KNOWN_SECRETS = (f"{SHOP}db", f"{BILLING}db", f"{PAY}db")
 NEW_SECRETS = ("shop/new", "billing/new", "new")
 # The store gets these in turn.
-STORE_NAMES = ("", "eu", "europe")
+STORE_NAMES = ("default", "eu", "europe")
 REQUEST, APPROVE = "secret.request", "secret.approve"
 # `protect` creates this role and this rule for SHOP.
 FOLDER_ROLE, FOLDER_RULE = "shop/prod approvers", "shop/prod"
@@ -35,7 +35,7 @@ SCOPES = {
     "everywhere": {},
     "shop": {"secret_ref_prefix": "shop/"},
     "billing": {"secret_ref_prefix": "billing/"},
-    "folder": {"provider_type": "file", "secret_ref_prefix": SHOP},
+    "folder": {"provider_type": "file", "cluster_name": STORE_NAMES[0], "secret_ref_prefix": SHOP},
     "environment": {"project": "billing", "environment": "prod"},
     "production": {"environment_type": "prod"},
     "project shop": {"project": "shop"},
@@ -170,7 +170,7 @@ class Model:
         self.protection_decides = self.is_protection_edited = False
 
     def has_store_of(self, selector):
-        return STORE_NAMES.index(selector.get("cluster_name", "")) <= STORE_NAMES.index(self.store_name)
+        return STORE_NAMES.index(selector.get("cluster_name", STORE_NAMES[0])) <= STORE_NAMES.index(self.store_name)
 
     @property
     def scopes(self):
@@ -178,7 +178,7 @@ class Model:
 
     @property
     def scope_of_protection(self):
-        return f"folder in {self.store_name}" if self.store_name else "folder"
+        return f"folder in {self.store_name}" if self.store_name != STORE_NAMES[0] else "folder"
 
     @property
     def folders_of_shop(self):

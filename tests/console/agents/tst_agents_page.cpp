@@ -318,12 +318,12 @@ private Q_SLOTS:
         const QByteArray shared = R"({"stores":[{"provider_type":"aws-sm","cluster_name":"eu"})";
         for (const QByteArray &rest :
              {R"(,{"provider_type":"aws-sm","cluster_name":"us"}]})"_ba, "]}"_ba})
-            QCOMPARE(
-                fixture.broker
-                        .asAgent(fixture.broker.mintAgent(), "POST", u"/heartbeat"_s, shared + rest)
-                        .status /
-                    100,
-                2);
+            QCOMPARE(fixture.broker
+                             .asAgent(fixture.broker.mintAgent(R"({"clusters":["eu","us"]})"),
+                                      "POST", u"/heartbeat"_s, shared + rest)
+                             .status /
+                         100,
+                     2);
         fixture.signIn(u"admin"_s);
         auto *page = fixture.page<console::ObjectPage>(u"stores"_s);
         test::chooseRow(page, u"AWS Secrets Manager · us"_s);

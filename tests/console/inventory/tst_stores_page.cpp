@@ -50,7 +50,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("name");
         QTest::addColumn<QString>("title");
         QTest::newRow("named") << u"eu-1"_s << u"Vault · eu-1"_s;
-        QTest::newRow("without a name") << QString() << u"Vault (unnamed)"_s;
+        QTest::newRow("without a name") << QString() << u"Vault · default"_s;
     }
 
     void discoverNowRunsOnlyOnSelectedStoreAndShowsResult()

@@ -70,7 +70,7 @@ class TestPlainValues : public QObject
     SubmitRequestDialog *formWithLateSearch()
     {
         const test::Reply reported = fixture().broker.asAgent(
-            fixture().broker.mintAgent(), "POST", u"/secrets/bulk"_s,
+            fixture().broker.mintAgentFor(u"vault"_s, u"eu"_s), "POST", u"/secrets/bulk"_s,
             R"({"cluster_name":"eu","provider_type":"vault","provider_config":{"kvMount":"kv"},
                 "items":[{"secret_ref":"db"}]})");
         if (reported.status / 100 != 2)
@@ -259,7 +259,7 @@ private Q_SLOTS:
     void typedNameResolvedToAnotherStoreNeedsConfirmation()
     {
         const test::Reply reported = fixture().broker.asAgent(
-            fixture().broker.mintAgent(), "POST", u"/secrets/bulk"_s,
+            fixture().broker.mintAgent(R"({"cluster":"eu2"})"), "POST", u"/secrets/bulk"_s,
             R"({"cluster_name":"eu2","provider_type":"vault","provider_config":{"kvMount":"kv"},
                 "items":[{"secret_ref":"prod/namesake"}]})");
         QCOMPARE(reported.status / 100, 2);

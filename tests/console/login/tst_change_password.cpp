@@ -23,7 +23,8 @@ QString oldPassword()
 
 void demandNewPassword(ConsoleFixture &fixture)
 {
-    fixture.broker.sql("UPDATE users SET needs_new_password = true WHERE email LIKE 'approver@%'");
+    fixture.broker.sql(
+        "UPDATE users SET password_needs_change = true WHERE email LIKE 'approver@%'");
 }
 
 ChangePasswordDialog *dialogAfterLogin(ConsoleFixture &fixture)
@@ -71,7 +72,7 @@ private Q_SLOTS:
         type(dialog, newPassword, newPassword);
         QVERIFY(ConsoleFixture::waitFor([&] { return fixture.session().isSignedIn(); }));
         QVERIFY(ConsoleFixture::waitFor([&] { return dialog.isNull(); }));
-        QCOMPARE(fixture.broker.count("users WHERE needs_new_password"), 0);
+        QCOMPARE(fixture.broker.count("users WHERE password_needs_change"), 0);
         auto *inbox = fixture.page<console::InboxPage>(u"inbox"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return inbox->panel().shownState() == u"empty"_s; }));
         QVERIFY(!fixture.window().loginDialog());
@@ -158,7 +159,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor(
             [&] { return fixture.broker.count("sessions WHERE revoked_at IS NULL") == 0; }));
         QVERIFY(ConsoleFixture::waitFor([&] { return dialog.isNull(); }));
-        QCOMPARE(fixture.broker.count("users WHERE needs_new_password"), 1);
+        QCOMPARE(fixture.broker.count("users WHERE password_needs_change"), 1);
     }
 
     void passwordChangeRequiredMidSessionReturnsToSamePage()

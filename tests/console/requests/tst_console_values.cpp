@@ -67,6 +67,7 @@ class TestConsoleValues : public QObject
     static SubmitRequestDialog *formFor(ConsoleFixture &fixture, const QString &type,
                                         const QString &store, const QString &ref)
     {
+        fixture.broker.sql(test::awaitingStore(store.toUtf8(), type.toUtf8()));
         fixture.page<InboxPage>(u"inbox"_s)->submit();
         auto *dialog = fixture.dialog<SubmitRequestDialog>();
         dialog->startWith({.justification = u"OPS-1"_s,
@@ -348,4 +349,5 @@ private Q_SLOTS:
 };
 
 QTEST_MAIN(TestConsoleValues)
+#include "tests/support/services/secret_rows.h"
 #include "tst_console_values.moc"

@@ -444,6 +444,7 @@ private Q_SLOTS:
         };
         auto dialog = form();
         ConsoleFixture::child<QComboBox>(dialog.get(), u"provider"_s)->setCurrentText(u"file"_s);
+        fixture.broker.sql(test::awaitingStore("eu", "file"));
         ConsoleFixture::child<QLineEdit>(dialog.get(), u"cluster"_s)->setText(u"eu"_s);
         ConsoleFixture::child<QLineEdit>(dialog.get(), u"secret"_s)->setText(u"shop/a"_s);
         clickOn(dialog.get(), u"anotherSecret"_s);
@@ -478,4 +479,5 @@ private Q_SLOTS:
 };
 
 QTEST_MAIN(TestRequestBatches)
+#include "tests/support/services/secret_rows.h"
 #include "tst_request_batches.moc"

@@ -117,24 +117,24 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return page->panel().shownState() == u"table"_s; }));
     }
 
-    void secretInUnnamedStoreIsSubmittedToThatStore()
+    void earlierRequestForUnnamedStoreIsSubmittedToDefaultStore()
     {
         ConsoleFixture fixture;
         fixture.broker.sql(test::listedSecret("prod", "file", "shop/db"));
-        fixture.broker.sql(test::listedSecret("", "file", "shop/db"));
+        fixture.broker.sql(test::listedSecret("default", "file", "shop/db"));
         SubmitRequestDialog *dialog = openDialog(fixture);
         dialog->startWith({.type = api::RequestType::Read,
                            .targetProviderType = u"file"_s,
                            .targetSecretRef = u"shop/db"_s,
                            .unnamedStore = true});
         ConsoleFixture::child<QPlainTextEdit>(dialog, u"justification"_s)->setPlainText(u"look"_s);
-        QCOMPARE(ConsoleFixture::child<QLineEdit>(dialog, u"cluster"_s)->placeholderText(),
-                 u"Unnamed"_s);
+        QCOMPARE(ConsoleFixture::child<QLineEdit>(dialog, u"cluster"_s)->text(), u"default"_s);
         send(dialog);
         QVERIFY(ConsoleFixture::waitFor([&] { return requestsIn(fixture) == 1; }));
-        QCOMPARE(fixture.broker.count(
-                     "access_requests r JOIN stores s ON s.id = r.store_id WHERE s.name = ''"),
-                 1);
+        QCOMPARE(
+            fixture.broker.count(
+                "access_requests r JOIN stores s ON s.id = r.store_id WHERE s.name = 'default'"),
+            1);
     }
 
     void displayedSecretNameResolvesToSameSecret()
@@ -142,7 +142,7 @@ private Q_SLOTS:
         ConsoleFixture fixture;
         fixture.broker.sql(test::listedSecret("eu", "vault", "shop/db", "team") +
                            test::listedSecret("eu", "vault", "shop/db", "secret") +
-                           test::listedSecret("", "file", "shop/a:b") +
+                           test::listedSecret("default", "file", "shop/a:b") +
                            "UPDATE stores SET default_mount = 'secret' WHERE name = 'eu'");
         const QJsonValue listed = fixture.broker.get(u"/api/v1/secrets"_s, u"admin"_s).json();
         fixture.addRole(u"requester"_s, R"(["secret.request"])");

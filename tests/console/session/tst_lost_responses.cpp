@@ -391,7 +391,7 @@ private Q_SLOTS:
     {
         Fixture fixture;
         fixture.broker.sql(
-            "UPDATE users SET needs_new_password = true WHERE email LIKE 'approver@%'");
+            "UPDATE users SET password_needs_change = true WHERE email LIKE 'approver@%'");
         fixture.window().askForLogin();
         auto *login = fixture.dialog<console::LoginDialog>();
         test::typeInto(login, u"email"_s, u"approver@example.org"_s);

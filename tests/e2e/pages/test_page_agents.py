@@ -66,8 +66,7 @@ class Agents(PageTest):
         self.assertRegex(self.type(f"! {change} shop/db </dev/null"), "(?s)prod-eu.*prod-us")
         for name in ("typo:shop/db", "shop/db --store typo"):
             self.assertIn("Unknown store “typo”", self.type(f"! {change} {name}"))
-        waits = self.type(change.replace("change", "request patch file shop/db --store typo"))
-        self.assertRegex(waits, "(?s)Pending.*warning: +No agent is allowed to handle this request")
+        self.assertIn("Unknown store “typo”. Use ", self.type("! " + change.replace("change", "request patch file shop/db --store typo")))
 
     def another_machine(self):
         output = self.type("sbctl change prod-eu:app/db PASSWORD --reason new --yes", typed_answers=[(question, "moved") for question, _ in VALUE])

@@ -44,11 +44,11 @@ class TestKeptStores : public QObject
             }));
     }
 
-    /// `-` stands for the store without a name.
+    /// `-` stands for the store `default`.
     QString storeNames()
     {
-        return m_fixture->value(
-            "SELECT string_agg(coalesce(nullif(name, ''), '-'), ' ' ORDER BY name) FROM stores");
+        return m_fixture->value("SELECT string_agg(replace(name, 'default', '-'), ' ' ORDER BY "
+                                "name <> 'default', name) FROM stores");
     }
 
     QUuid approvedReadIn(const QString &store)
@@ -119,7 +119,8 @@ private Q_SLOTS:
             "“prod-eu” because it is assigned to the store");
         row("another name of its scope", "", "dev+prod", "dev prod", "dev", "", prodIsNotDev);
         row("no scope, another name", "", "", "dev prod", "dev", "", prodIsNotDev);
-        row("no scope, another store's name", "prod", "", "dev prod", "dev prod", "", prodIsNotDev);
+        row("no scope, a refused name and then the only store's", "prod@prod", "", "dev prod",
+            "prod", "prod", "");
         row("no scope, no name", "", "", "dev -", "dev", "", noneIsNotDev);
         row("a wrong name twice", "", "", "dev stage prod prod", "dev", "", prodIsNotDev);
         row("an empty report before a wrong name", "", "", "dev none prod", "dev", "",
@@ -141,23 +142,31 @@ private Q_SLOTS:
             "the store “dev” and the store “prod”");
         row("an older agent that begins to send stores", "dev@dev", "dev", "old -", "dev", "dev",
             "reports no name");
-        row("an older agent that begins to send a name", "- prod", "", "old prod", "- prod", "prod",
-            "");
-        row("and then loses that name", "- prod", "", "old prod -", "- prod", "",
-            "without a name because it is assigned to the store “prod”.");
+        row("an older agent that begins to send a name", "-", "", "old prod", "-", "-",
+            "reports the name “prod” but receives jobs for the file store “default”");
+        row("its first name replaces the guess if it is the only agent", "", "", "old prod", "prod",
+            "prod", "");
+        row("but not its second name", "", "", "old prod dev", "prod", "",
+            "“dev” because it is assigned to the store “prod”.");
         row("no name, after it has left the store without one", "", "", "-+prod prod -", "- prod",
             "", "without a name because it is assigned to the store “prod”.");
-        row("no name again after a refused name", "dev", "", "- prod -", "- dev", "-", "");
+        row("no name again after a refused name", "dev", "default", "- prod -", "- dev", "-", "");
 
         row("a rename, then the new name", "", "dev", "dev dev>test test", "test", "test", "");
         row("the new name, then the rename", "", "dev", "dev test dev>test test", "test", "test",
             "");
         row("a rename, and the former name", "", "dev", "dev dev>test dev", "test", "test", "");
-        row("the only store takes its first name", "", "", "- prod", "prod", "prod", "");
-        row("one of two stores does not", "dev", "", "- prod", "- dev", "",
-            "“prod” because it is assigned to the store without a name.");
-        row("but gets the name by a rename", "dev", "", "- prod ->prod prod", "dev prod", "prod",
-            "");
+        row("the default store takes no name from its agent", "", "", "- prod", "-", "",
+            "“prod” because it is assigned to the store “default”.");
+        row("but gets the name by a rename", "", "", "- prod ->prod prod", "prod", "prod", "");
+        row("a renamed default store keeps its agent", "", "", "- ->prod -", "prod", "prod", "");
+        const char *mayBeEu = "might be connected to the store “eu”";
+        row("no scope, a second name for the only store", "eu", "", "eu-2", "eu", "", mayBeEu);
+        row("no scope, no name beside a named store", "eu", "", "-", "eu", "", mayBeEu);
+        row("no scope, one of two stores", "eu us@us", "", "us", "eu us", "", mayBeEu);
+        row("no scope, the only store", "eu", "", "eu", "eu", "eu", "");
+        row("no scope, all stores and a new one", "eu", "", "eu+us", "eu us", "eu us", "");
+        row("created for the default store", "eu", "default", "-", "- eu", "-", "");
         row("a further store of its scope", "", "eu+us", "eu eu+us", "eu us", "eu us", "");
         row("a further store without a scope", "", "", "eu eu+us", "eu us", "eu us", "");
         row("a further store outside its scope", "", "dev", "dev dev+prod", "dev", "dev",
@@ -220,7 +229,7 @@ private Q_SLOTS:
         QCOMPARE(storesWithJobsFor(nameless, u"-"_s), QString());
     }
 
-    void unnamedStoreDoesNotGetJobsForNameInRefusedAgentsScope()
+    void defaultStoreDoesNotGetJobsForNameInRefusedAgentsScope()
     {
         const QUuid unnamed = started(u"-"_s);
         const QUuid refused = started(u"deb@dev"_s);
@@ -230,12 +239,12 @@ private Q_SLOTS:
         QCOMPARE(claim(refused, u"dev"_s).value().requestId, read);
     }
 
-    void extraStoreNameInScopeResolvesToAgentsStore()
+    void secondNameInScopeIsAnotherStore()
     {
         const QUuid agent = started(u"eu@eu+eu-old"_s);
         const QUuid read = approvedReadIn(u"eu-old"_s);
-        QCOMPARE(claim(agent, u"eu"_s).value().requestId, read);
-        QCOMPARE(noteOf(agent), QString());
+        QVERIFY(!claim(agent, u"eu"_s));
+        QCOMPARE(claim(agent, u"eu+eu-old"_s).value().requestId, read);
     }
 };
 

@@ -19,7 +19,7 @@ const QByteArray correlation = "0a000000-0000-4000-8000-00000000000b";
 void seedEvents(BrokerFixture &fixture)
 {
     fixture.sql(R"(
-        INSERT INTO audit_events (actor, action, resource, status, correlation_id, metadata, api_request_id, occurred_at)
+        INSERT INTO audit_events (actor, action, resource, status, correlation_id, metadata, api_call_id, occurred_at)
         VALUES ('system', 'a.one', 'thing:1', 'success', '0a000000-0000-4000-8000-00000000000b', '{}', 'r1',
                 '2020-01-01T10:00:00Z'),
                ('system', 'a.two', 'thing:1', 'denied', '0a000000-0000-4000-8000-00000000000c', '{"n": 1}', '',
@@ -84,7 +84,7 @@ void TestAuditRoutes::rowHasExactlyThePublishedMembers()
     QCOMPARE(reply.status, 200);
     QCOMPARE(reply.header("cache-control"), "no-store"_ba);
     const QJsonObject first = reply.json().toArray().at(1).toObject();
-    const QString id = fixture.value("SELECT id FROM audit_events WHERE api_request_id = 'r1'");
+    const QString id = fixture.value("SELECT id FROM audit_events WHERE api_call_id = 'r1'");
     QCOMPARE(first, (QJsonObject{{u"id"_s, id},
                                  {u"actor"_s, u"system"_s},
                                  {u"action"_s, u"a.one"_s},

@@ -346,7 +346,7 @@ void TestArchive::fileContainsDeletedRecordsButNoSecrets()
     // Audit events have the members of the API, whatever their columns are called.
     const QJsonObject event = lines.at(lines.size() - 2)[u"record"].toObject();
     QVERIFY(event.contains("actor"_L1));
-    QVERIFY(event.contains("request_id"_L1) && !event.contains("api_request_id"_L1));
+    QVERIFY(event.contains("request_id"_L1) && !event.contains("api_call_id"_L1));
     QVERIFY(content.contains("\"call_id\"") && !content.contains("call_uuid"));
     // What version 0.5.0 could have written has none of the later members.
     for (const QJsonObject &line : lines) {

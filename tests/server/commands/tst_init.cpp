@@ -149,7 +149,7 @@ void TestInit::firstRunCreatesDatabaseAdminAndSettings()
     QCOMPARE(sqlValue(url, "SELECT count(*) FROM pg_class WHERE pg_get_userbyid(relowner) = "
                            "current_user"),
              u"0"_s);
-    QCOMPARE(sqlValue(url, "SELECT email || needs_new_password FROM users"),
+    QCOMPARE(sqlValue(url, "SELECT email || password_needs_change FROM users"),
              u"ada@example.orgtrue"_s);
 }
 
@@ -440,13 +440,12 @@ void TestInit::doctorWarnsAboutMissingAgents()
     QVERIFY2(named.contains("warn  stores       : The vault agents report 2 stores"),
              named.constData());
 
-    runSql(database,
-           "INSERT INTO stores (provider_type, name) VALUES ('vault', 'well');"
-           "INSERT INTO store_agents (agent_id, store_id, reported_name, meant_name, takes_scope) "
-           "SELECT a.id, s.id, name, name, false FROM agents a JOIN stores s USING (name);"
-           "UPDATE agents SET linked_stores = stores, last_seen_at = now();"
-           "INSERT INTO sync_jobs (job_type, correlation_id, is_automatic, created_at) "
-           "VALUES ('discover', gen_random_uuid(), true, now() - interval '5 minutes')");
+    runSql(database, "INSERT INTO stores (provider_type, name) VALUES ('vault', 'well');"
+                     "INSERT INTO store_agents (agent_id, store_id, reported_name, meant_name) "
+                     "SELECT a.id, s.id, name, name FROM agents a JOIN stores s USING (name);"
+                     "UPDATE agents SET linked_stores = stores, last_seen_at = now();"
+                     "INSERT INTO sync_jobs (job_type, correlation_id, is_automatic, created_at) "
+                     "VALUES ('discover', gen_random_uuid(), true, now() - interval '5 minutes')");
     const QByteArray stored = runServer({u"doctor"_s}, settings).out;
     QVERIFY2(stored.contains("warn  stores       : Store “well” for vault: One of its agents does "
                              "not report a default mount."),

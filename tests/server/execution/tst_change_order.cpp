@@ -179,10 +179,9 @@ private Q_SLOTS:
         const QStringList eu{u"eu"_s};
         row("with and without the mount", eu, "eu:kv", "eu:", true);
         row("two mounts", eu, "eu:kv", "eu:other", false);
-        row("before and after the store had a name", eu, ":", "eu:", true);
-        row("two names for the store without one", {QString()}, "eu:", "us:", true);
+        row("with and without the store", eu, ":", "eu:", true);
         row("two stores", {u"eu"_s, u"us"_s}, "eu:", "us:", false);
-        row("a store without a name beside a named one", {QString(), u"eu"_s}, ":", "eu:", false);
+        row("the default store beside a named one", {QString(), u"eu"_s}, "default:", "eu:", false);
     }
 
     void equivalentNamesOfSecretShareOneQueue()
@@ -191,8 +190,7 @@ private Q_SLOTS:
         QFETCH(QString, older);
         QFETCH(QString, newer);
         QFETCH(bool, waits);
-        if (stores.size() > 1)
-            QVERIFY(next(stores).isNull());
+        QVERIFY(next(stores).isNull());
         const QUuid first = approved(vaultPatch(older.section(u':', 0, 0), older.section(u':', 1)));
         const QUuid second =
             approved(vaultPatch(newer.section(u':', 0, 0), newer.section(u':', 1)));
@@ -200,15 +198,6 @@ private Q_SLOTS:
         QCOMPARE(next(stores), waits ? QUuid() : second);
         m_fixture->complete(first);
         QCOMPARE(next(stores), waits ? second : QUuid());
-    }
-
-    /// Otherwise it could overwrite the newer value later.
-    void changeMatchingSeveralNewStoresFails()
-    {
-        const QUuid older = approved(vaultPatch());
-        const QUuid newer = approved(vaultPatch(u"eu"_s));
-        QCOMPARE(next({u"eu"_s, u"us"_s}), newer);
-        QCOMPARE(m_fixture->statusOf(older), u"failed"_s);
     }
 
     void blockedChangeWarnsAboutEarlierChange()

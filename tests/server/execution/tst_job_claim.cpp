@@ -125,19 +125,14 @@ void TestJobClaim::agentClaimsOnlyJobsForStoresItServes_data()
     row("none is named, and there is one", {store(u"file"_s, eu), store(u"vault"_s, us)}, none,
         true);
     row("another type", {store(u"vault"_s, eu)}, eu, false);
-    row("a store without a name", {store(u"file"_s, none)}, us, true);
+    row("a store without a name", {store(u"file"_s, none)}, us, false);
+    row("the default store", {store(u"file"_s, none)}, u"default"_s, true);
     const QJsonObject shared{{u"serves_scope"_s, true}};
-    row("one for the whole scope", {store(u"file"_s, eu, shared)}, us, true, scope);
-    row("the scope names no cluster", {store(u"file"_s, eu, shared)}, us, false);
+    row("serves_scope is ignored", {store(u"file"_s, eu, shared)}, us, false, scope);
     row("one is paused", {store(u"file"_s, eu, {{u"paused"_s, u"all"_s}}), store(u"file"_s, us)},
         eu, false);
     row("the other one is paused",
         {store(u"file"_s, eu, {{u"paused"_s, u"all"_s}}), store(u"file"_s, us)}, us, true);
-    const QJsonArray beside{store(u"file"_s, eu, shared),
-                            store(u"file"_s, us, {{u"paused"_s, u"all"_s}})};
-    row("the one for the scope does not stand in for it", beside, us, false, scope);
-    row("nor if the scope names no cluster", beside, us, false);
-    row("none is named, and one is for the scope", beside, none, false, scope);
     row("one without a name does not stand in for it",
         {store(u"file"_s, none), store(u"file"_s, us, {{u"paused"_s, u"all"_s}})}, us, false);
     row("none is named, and one has no name", {store(u"file"_s, none), store(u"file"_s, us)}, none,

@@ -85,9 +85,7 @@ void TestJobQueue::claimRespectsAgentScope_data()
                                 << false;
     QTest::newRow("agent lacks the key")
         << QJsonObject{{u"provider"_s, u"file"_s}}
-        << "scope_provider = 'file', scope_cluster = 'eu'"_ba << true;
-    QTest::newRow("job lacks the key")
-        << both << "scope_provider = NULL, scope_cluster = NULL"_ba << true;
+        << "scope_provider = 'file', scope_cluster = 'eu'"_ba << false;
     QTest::newRow("clusters") << QJsonObject{{u"clusters"_s, QJsonArray{u"us"_s}}}
                               << "scope_cluster = 'eu'"_ba << false;
     QTest::newRow("empty list") << QJsonObject{{u"providers"_s, QJsonArray{}}}
@@ -115,9 +113,12 @@ void TestJobQueue::claimRespectsAgentScope()
     const QUuid request = fixture.approvedRead();
     if (!job.isEmpty())
         moveTo(fixture, request, job);
-    fixture.sql("UPDATE access_requests r SET cluster_name = j.scope_cluster, target_provider_type "
-                "= coalesce(j.scope_provider, 'file') FROM sync_jobs j" +
-                test::linkSecrets);
+    fixture.sql(
+        "UPDATE access_requests r SET cluster_name = j.scope_cluster, target_provider_type "
+        "= coalesce(j.scope_provider, 'file') FROM sync_jobs j;"
+        "INSERT INTO stores (provider_type, name, awaits_agent) SELECT target_provider_type, "
+        "cluster_name, true FROM access_requests ON CONFLICT DO NOTHING" +
+        test::linkSecrets);
     const auto claimed = fixture.queue.claim(JobFixture::asAgent(minted->id));
     QVERIFY(claimed);
     QCOMPARE(claimed->has_value(), gets);

@@ -1,5 +1,4 @@
 // Which store a request is for, and which agents get its job when there are several stores.
-#include "server/requests/submit/late_placement.h"
 #include "server/requests/values/timed_access.h"
 #include "shared/core/wording.h"
 #include "tests/support/services/file_stores.h"
@@ -69,10 +68,18 @@ private:
         return m_fixture->query.get(m_fixture->as(m_fixture->dora), id).value().warnings;
     }
 
-    int place()
+    /// Renames the only store.
+    void rename(const QByteArray &name)
     {
-        return services::placeWaitingRequests(m_fixture->unitOfWork,
-                                              m_fixture->as(m_fixture->admin));
+        m_fixture->sql("INSERT INTO store_aliases SELECT provider_type, name, id FROM stores; "
+                       "UPDATE stores SET name = '" +
+                       name + "'");
+    }
+
+    QString refusalOf(const Submission &submission)
+    {
+        const auto made = submit(submission);
+        return made ? u"accepted"_s : core::textOf(made.error());
     }
 
     void addStrictPolicy()
@@ -143,29 +150,23 @@ private Q_SLOTS:
             QTest::newRow(what) << QString::fromLatin1(named) << QString::fromLatin1(agents)
                                 << QString::fromLatin1(takers);
         };
-        row("its own name", "eu", "-@eu eu us eu@eu", "-@eu eu eu@eu");
-        row("nobody stands in for a reported name", "eu", "eu - us@us+eu", "eu");
-        row("a further name in a scope", "ap", "eu - us@us+ap", "us@us+ap");
-        row("a further name in two scopes", "ap", "eu@eu+ap us@us+ap", "");
-        row("any name for the only store", "ap", "-", "-");
-        row("a misspelt name", "ue", "eu us", "");
-        row("a misspelt name beside a store without one", "ue", "eu -", "");
+        row("its own name", "eu", "-@eu eu us@us eu@eu", "-@eu eu eu@eu");
+        row("nobody stands in for a reported name", "eu", "eu -@default us@us+eu", "eu");
+        row("nor for a name that is only in a scope", "ap", "eu -@default us@us+ap", "");
         row("an agent without stores", "eu", "eu old old@us old@eu", "eu old@eu");
-        row("an agent without stores reads unknown names", "ap", "eu old", "old");
         row("no name, one store", "", "eu eu@eu", "eu eu@eu");
-        row("no name, several stores", "", "eu us", "");
-        row("no name, and the store without one", "", "- old", "- old");
-        row("no name, and stores that only scopes name", "", "-@eu -@us", "");
+        row("no name, and the default store", "", "- old", "- old");
+        row("the default store by its name", "default", "- eu@eu old@default", "- old@default");
     }
 
     void jobIsRoutedOnlyToAgentsOfItsStore()
     {
         QFETCH(QString, named);
         QFETCH(QString, agents);
-        approved(inStore(JobFixture::aPatch(), named));
         std::vector<std::pair<QUuid, QString>> all;
         for (const QString &agent : agents.split(u' '))
             all.emplace_back(started(agent), agent);
+        approved(inStore(JobFixture::aPatch(), named));
         QStringList takers;
         for (const auto &[id, agent] : all) {
             if (gets(id, agent))
@@ -179,13 +180,13 @@ private Q_SLOTS:
     void jobsWaitForTheirStoreAfterItsAgentIsRevoked()
     {
         const QUuid other = started(u"-"_s);
-        const QUuid dev = started(u"dev"_s);
+        const QUuid dev = started(u"dev@dev"_s);
         const QUuid before = approved(inStore(JobFixture::aPatch(), u"dev"_s));
         QVERIFY(m_fixture->lifecycle.revoke(m_fixture->as(m_fixture->admin), dev, {}));
         approved(inStore(JobFixture::aRead(), u"dev"_s));
         QVERIFY(!gets(other, u"-"_s));
         QVERIFY(warningsOf(before).contains(u"no_agent_for_store"_s));
-        QVERIFY(gets(started(u"dev"_s), u"dev"_s));
+        QVERIFY(gets(started(u"dev@dev"_s), u"dev"_s));
     }
 
     void payloadUsesStoreNameKnownToAgent()
@@ -200,6 +201,7 @@ private Q_SLOTS:
     void newStoreReusingFormerNameDoesNotGetOldStoresJobs()
     {
         const QUuid agent = started(u"-"_s);
+        rename("prod");
         for (const QString &stores : {u"prod"_s, u"-+prod"_s})
             QVERIFY(m_fixture->lifecycle.heartbeat(JobFixture::asAgent(agent),
                                                    {.stores = fileStores(stores)}));
@@ -209,81 +211,114 @@ private Q_SLOTS:
                     .contains(u"drop-alias"));
     }
 
-    void requestHidesStoreNameNowUsedByAnotherStore()
+    void unknownStoreNameIsRefusedWithChoices()
     {
+        const Submission misspelt = inStore(JobFixture::aRead(), u"ue"_s);
+        QCOMPARE(refusalOf(misspelt),
+                 u"Unknown store “ue”. Check the name, or start an agent for that store first."_s);
         started(u"-"_s);
-        const QUuid change = approved(inStore(JobFixture::aPatch(), u"dev"_s));
-        started(u"dev"_s);
-        QCOMPARE(m_fixture->query.get(m_fixture->as(m_fixture->abe), change)->clusterName,
-                 std::nullopt);
-        m_fixture->complete(change);
-        m_fixture->sql("UPDATE access_requests SET cluster_name = 'dev'");
-        Submission undo = inStore(JobFixture::aPatch({}), u"dev"_s);
-        undo.undoesId = change;
-        undo.targetKeys = QStringList{u"K"_s};
-        QCOMPARE(submit(undo).value().storeNames, QStringList{QString()});
-        QCOMPARE(submit(undo).value().clusterName, std::nullopt);
+        QCOMPARE(refusalOf(misspelt), u"Unknown store “ue”. Use “default”."_s);
+        started(u"eu@eu"_s);
+        QCOMPARE(refusalOf(misspelt), u"Unknown store “ue”. Use “default” or “eu”."_s);
+        QCOMPARE(m_fixture->count("stores"), 2);
     }
 
-    void unnamedStoreGetsJobsForAnyStoreNameUntilARuleNamesAStore()
+    void requestAddsStoreThatAnAgentWasCreatedFor()
     {
-        const QUuid agent = started(u"-"_s);
-        const QUuid before = approved(inStore(JobFixture::aRead(), u"prdo"_s));
-        QVERIFY(warningsOf(before).contains(u"store_has_no_name"_s));
-        QVERIFY(gets(agent, u"-"_s));
+        started(u"eu"_s);
+        const QUuid revoked = m_fixture->mint(test::fileScope(u"ap"_s));
+        QVERIFY(m_fixture->lifecycle.revoke(m_fixture->as(m_fixture->admin), revoked, {}));
+        QCOMPARE(test::codeOf(submit(inStore(JobFixture::aRead(), u"ap"_s))), u"invalid_target"_s);
+        const QUuid agent = m_fixture->mint(test::fileScope(u"us"_s));
+        const QUuid id = approved(inStore(JobFixture::aRead(), u"us"_s));
+        QVERIFY(!warningsOf(id).contains(u"no_agent_for_store"_s));
+        QCOMPARE(submit(JobFixture::aRead()).value().clusterName, u"eu"_s);
+        QVERIFY(gets(agent, u"us"_s));
+        QCOMPARE(test::codeOf(submit(JobFixture::aRead())), u"cluster_ambiguous"_s);
+    }
+
+    void agentWithoutScopeOrReportsGetsRequestsWithoutStoreName_data()
+    {
+        QTest::addColumn<bool>("isAgentFirst");
+        QTest::newRow("the agent is first") << true;
+        QTest::newRow("the request is first") << false;
+    }
+
+    void agentWithoutScopeOrReportsGetsRequestsWithoutStoreName()
+    {
+        QFETCH(const bool, isAgentFirst);
+        const QUuid agent = m_fixture->mint();
+        if (isAgentFirst)
+            QVERIFY(m_fixture->lifecycle.heartbeat(JobFixture::asAgent(agent), {}));
+        const QUuid id = approved(JobFixture::aRead());
+        QCOMPARE(warningsOf(id).contains(u"no_live_agent"_s), !isAgentFirst);
+        const api::Job job = m_fixture->claimed(agent);
+        QCOMPARE(job.requestId, id);
+        QVERIFY(!job.payload.contains("cluster_name"_L1));
+    }
+
+    void firstRequestGoesToTheStoreThatAllAgentsWereCreatedFor()
+    {
+        const QUuid agent = m_fixture->mint(test::fileScope(u"eu"_s));
+        approved(JobFixture::aRead());
+        m_fixture->mint(test::fileScope(u"us"_s));
+        QCOMPARE(submit(JobFixture::aRead()).value().clusterName, u"default"_s);
+        QVERIFY(gets(agent, u"eu"_s));
+    }
+
+    void defaultStoreWithoutAgentDoesNotAffectOtherStores()
+    {
+        const QUuid early = approved(JobFixture::aRead());
+        QVERIFY(!gets(started(u"eu"_s), u"eu"_s));
+        QVERIFY(warningsOf(early).contains(u"no_agent_for_store"_s));
+        const AccessRequest later = submit(JobFixture::aRead()).value();
+        QCOMPARE(later.clusterName, u"eu"_s);
+        QCOMPARE(later.secretName, u"app/db"_s);
+    }
+
+    void defaultStoreRefusesOnlyRequestsThatARuleForAMissingStoreWouldMatch_data()
+    {
+        QTest::addColumn<bool>("hasAgent");
+        QTest::newRow("with an agent") << true;
+        QTest::newRow("before its first agent") << false;
+    }
+
+    void defaultStoreRefusesOnlyRequestsThatARuleForAMissingStoreWouldMatch()
+    {
+        QFETCH(const bool, hasAgent);
+        if (hasAgent)
+            started(u"-"_s);
         addStrictPolicy();
-        approved(inStore(JobFixture::aRead(), u"prdo"_s));
-        QVERIFY(!gets(agent, u"-"_s));
-        QVERIFY(core::textOf(submit(JobFixture::aRead()).error()).contains(u"sbctl store rename"));
+        QVERIFY(refusalOf(JobFixture::aRead()).contains(u"sbctl store rename"));
+        m_fixture->sql(
+            R"(UPDATE policy_rules SET selector = selector || '{"secret_ref_prefix":"pay/"}' WHERE name = 'prod')");
+        QCOMPARE(refusalOf(JobFixture::aRead()), u"accepted"_s);
+
+        // A requester can add the store, but that doesn't show which store the rule is meant for.
+        m_fixture->mint(test::fileScope(u"prod"_s));
+        Submission pay = JobFixture::aRead();
+        pay.targetSecretRef = u"pay/db"_s;
+        QCOMPARE(submit(inStore(pay, u"prod"_s)).value().requiredApprovals, 2);
+        QVERIFY(refusalOf(inStore(pay, u"default"_s)).contains(u"sbctl store rename"));
     }
 
-    void removingStoreRuleFailsRequestInsteadOfRerouting_data()
+    void requestBeforeFirstAgentNeedsMountIfItsRuleDependsOnIt()
     {
-        QTest::addColumn<QByteArray>("scope");
-        QTest::addColumn<QByteArray>("rule");
-        QTest::addColumn<QByteArray>("removal");
-        const auto row = [](const char *what, const char *scope, const char *rule,
-                            const char *removal) {
-            QTest::newRow(what) << QByteArray(scope) << QByteArray(rule) << QByteArray(removal);
-        };
-        row("a policy", "{}",
-            "INSERT INTO workflow_definitions (name, min_approvers) VALUES ('easy', 0);"
-            "INSERT INTO policy_rules (name, selector, workflow_id, priority) "
-            "SELECT 'dev', '{\"cluster_name\":\"dev\"}', id, 100 "
-            "FROM workflow_definitions WHERE name = 'easy'",
-            "DELETE FROM policy_rules WHERE name = 'dev'");
-        row("a target", R"({"environment":"dev"})",
-            "INSERT INTO environment_targets (environment_id, provider_type, cluster_name, "
-            "secret_ref_prefix) SELECT id, 'file', 'dev', 'app/' FROM environments",
-            "DELETE FROM environment_targets");
-        row("a grant", R"({"cluster_name":"dev"})", "",
-            "DELETE FROM user_roles WHERE scope <> '{}'");
-    }
-
-    /// Without the last rule that names a store, every name means the store without one.
-    void removingStoreRuleFailsRequestInsteadOfRerouting()
-    {
-        QFETCH(const QByteArray, scope);
-        QFETCH(const QByteArray, rule);
-        QFETCH(const QByteArray, removal);
-        started(u"-"_s);
-        m_fixture->addProject(u"shop"_s, {u"dev"_s});
-        const QUuid limited = m_fixture->addUser(u"Lim"_s);
-        m_fixture->grant(limited, u"developer"_s, scope);
-        if (!rule.isEmpty())
-            m_fixture->sql(rule);
-        const QUuid id = m_fixture->submitted(limited, inStore(JobFixture::aRead(), u"dev"_s));
-        QCOMPARE(place(), 0);
-        m_fixture->sql(removal);
-        QCOMPARE(place(), 1);
-        QCOMPARE(m_fixture->value("SELECT status FROM access_requests WHERE id = " + quoted(id)),
-                 u"failed"_s);
+        addStrictPolicy();
+        m_fixture->sql(
+            R"(UPDATE policy_rules SET selector = '{"kv_mount":"kv"}' WHERE name = 'prod')");
+        Submission read = JobFixture::aRead();
+        read.targetProviderType = u"vault"_s;
+        QVERIFY(refusalOf(read).endsWith(u"Specify the mount."));
+        read.targetProviderConfig.insert(u"kvMount"_s, u"kv"_s);
+        QCOMPARE(submit(read).value().requiredApprovals, 2);
     }
 
     /// sb-agent sends such claims after a proxy or an old server has refused its list.
     void claimDefaultsToStoresFromHeartbeat()
     {
         const QUuid us = started(u"us"_s);
+        started(u"eu@eu"_s);
         approved(inStore(JobFixture::aRead(), u"eu"_s));
         QVERIFY(m_fixture->claim(us).id.isNull());
     }
@@ -292,7 +327,7 @@ private Q_SLOTS:
     void discoveryDoesNotRequireStoreName()
     {
         const QUuid eu = started(u"eu"_s);
-        started(u"us"_s);
+        started(u"us@us"_s);
         m_fixture->discover({{u"provider"_s, u"file"_s}, {u"cluster_name"_s, u"us"_s}});
         QVERIFY(!gets(eu, u"eu"_s));
         m_fixture->discover({{u"provider"_s, u"file"_s}});
@@ -309,15 +344,14 @@ private Q_SLOTS:
             QTest::newRow(what) << QString::fromLatin1(agents) << QByteArray(foundIn)
                                 << QString::fromLatin1(result);
         };
-        row("none is known", "", "", "none");
-        row("another store was never listed", "eu us", "us", "cluster_ambiguous");
-        row("found in two", "eu us -", "eu us", "cluster_ambiguous");
-        row("the oldest has no name", "- eu", "", "none");
-        row("a newer one has no name", "eu -", "", "cluster_ambiguous");
+        row("none is known", "", "", "default");
+        row("another store was never listed", "eu us@us", "us", "cluster_ambiguous");
+        row("found in two", "eu us@us -@default", "eu us", "cluster_ambiguous");
+        row("the oldest is the default store", "- eu@eu", "", "cluster_ambiguous");
         row("the only one", "eu eu", "", "eu");
-        row("several", "eu us", "", "cluster_ambiguous");
+        row("several", "eu us@us", "", "cluster_ambiguous");
         row("several of one agent", "eu+us", "", "cluster_ambiguous");
-        row("an agent without stores keeps its requests", "old eu", "", "none");
+        row("an agent without stores keeps its requests", "old eu", "", "default");
         row("a name that the scope excludes", "local@eu us", "", "us");
         row("a store that the scope excludes", "eu+us@eu", "", "eu");
         row("stores that only scopes name", "-@eu -@us", "", "cluster_ambiguous");
@@ -335,7 +369,7 @@ private Q_SLOTS:
                 found(store);
         }
         const auto made = submit(JobFixture::aRead());
-        QTEST(made ? made->clusterName.value_or(u"none"_s) : test::codeOf(made), "result");
+        QTEST(made ? made->clusterName.value() : test::codeOf(made), "result");
         // Some agent can carry out every request that is accepted.
         if (made)
             QCOMPARE(made->warnings.contains(u"no_live_agent"_s), agents.isEmpty());
@@ -343,8 +377,7 @@ private Q_SLOTS:
 
     void ambiguousStoreErrorListsPermittedStores()
     {
-        started(u"us"_s);
-        started(u"eu"_s);
+        started(u"us+eu"_s);
         QCOMPARE(core::textOf(submit(JobFixture::aRead()).error()),
                  u"There is more than one store of this type. Specify the store: “eu” or “us”."_s);
         const QUuid limited = m_fixture->addUser(u"Lim"_s);
@@ -395,7 +428,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("other");
         QTest::addColumn<QByteArray>("claimed");
         QTest::newRow("the target names another store") << u"prod"_s << QByteArray("staging");
-        QTest::newRow("the target names no known store") << u"-"_s << QByteArray("dev");
+        QTest::newRow("the target names no known store") << u"default"_s << QByteArray("dev");
     }
 
     void errorDoesNotLeakStoresOutsideEnvironment()
@@ -403,7 +436,7 @@ private Q_SLOTS:
         QFETCH(const QString, other);
         QFETCH(const QByteArray, claimed);
         started(u"staging"_s);
-        started(other);
+        started(other + u'@' + other);
         m_fixture->sql(test::finishedDiscovery("staging", "file"));
         Submission read = JobFixture::aRead();
         read.projectId = m_fixture->addProject(u"shop"_s, {u"dev"_s});
@@ -417,7 +450,7 @@ private Q_SLOTS:
             return core::textOf(m_fixture->submission.submit(m_fixture->as(limited), read).error());
         };
         const QString without = errorText();
-        found(other == u"-" ? QByteArray("") : other.toUtf8());
+        found(other.toUtf8());
         QCOMPARE(errorText(), without);
     }
 
@@ -430,78 +463,10 @@ private Q_SLOTS:
         QCOMPARE(submit(JobFixture::aRead())->requiredApprovals, 2);
     }
 
-    void requestCreatedBeforeItsStoreFailsIfStoreUsesAnotherWorkflow_data()
-    {
-        QTest::addColumn<QString>("agent");
-        QTest::newRow("with stores") << u"prod"_s;
-        QTest::newRow("without stores") << u"old@prod"_s;
-    }
-
-    void requestCreatedBeforeItsStoreFailsIfStoreUsesAnotherWorkflow()
-    {
-        QFETCH(const QString, agent);
-        addStrictPolicy();
-        const QUuid id = approved(JobFixture::aRead());
-        QVERIFY(!gets(started(agent), agent));
-        const auto failed = m_fixture->query.get(m_fixture->as(m_fixture->dora), id).value();
-        QCOMPARE(failed.status, api::RequestStatus::Failed);
-        QVERIFY(failed.failureReason.contains(u"a different workflow"));
-    }
-
-    void requestWarnsIfNoAgentServesItsStore()
-    {
-        const QString code = u"no_agent_for_store"_s;
-        QVERIFY(!warningsOf(approved(JobFixture::aRead())).contains(code));
-        started(u"eu+us"_s);
-        const auto misspelt = submit(inStore(JobFixture::aRead(), u"ue"_s)).value();
-        QVERIFY(misspelt.warningTexts.at(misspelt.warnings.indexOf(code))
-                    .endsWith(u"You can use the store “eu” or “us”."));
-        QVERIFY(warningsOf(misspelt.id).contains(code));
-    }
-
-    void requestThatIsOlderThanTheOnlyStoreHasNoWarning()
-    {
-        const QUuid older = submit(JobFixture::aRead()).value().id;
-        started(u"eu"_s);
-        QVERIFY(!warningsOf(older).contains(u"no_agent_for_store"_s));
-    }
-
-    void olderRequestIsAssignedToStoreBeforeNewerChangeRuns()
-    {
-        const QUuid older = submit(JobFixture::aPatch()).value().id;
-        approved(JobFixture::aPatch());
-        QVERIFY(gets(started(u"eu"_s), u"eu"_s));
-        QVERIFY(warningsOf(older).contains(u"other_request_waits"_s));
-        QCOMPARE(place(), 0);
-    }
-
-    void requestCreatedBeforeAnyStoreFailsIfSeveralStoresMatch()
-    {
-        const auto unnamed = submit(JobFixture::aRead()).value();
-        started(u"eu+us"_s);
-        QCOMPARE(place(), 1);
-        const auto failed = m_fixture->query.get(m_fixture->as(m_fixture->dora), unnamed.id);
-        QVERIFY2(failed->progressText.endsWith("Create a new request and specify the store."_L1),
-                 qPrintable(failed->progressText));
-    }
-
-    void requestCreatedBeforeAnyStoreFailsIfItCouldBypassAStoreRule()
-    {
-        addStrictPolicy();
-        const QUuid id = approved(JobFixture::aRead());
-        const QUuid agent = started(u"-"_s);
-        QCOMPARE(place(), 1);
-        QVERIFY(!gets(agent, u"-"_s));
-        const auto failed = m_fixture->query.get(m_fixture->as(m_fixture->dora), id);
-        QVERIFY2(failed->progressText.contains("sbctl store rename"_L1),
-                 qPrintable(failed->progressText));
-    }
-
     void correctionThatChangesStoreRequiresReenteringValues()
     {
         const QUuid unnamed = submit(JobFixture::aPatch()).value().id;
-        started(u"eu"_s);
-        started(u"us"_s);
+        started(u"eu+us"_s);
         auto keeping = inStore(JobFixture::aPatch({}), u"eu"_s);
         keeping.correctsId = unnamed;
         keeping.values.push_back({.keyName = u"K"_s, .isKept = true});
@@ -515,41 +480,38 @@ private Q_SLOTS:
     void correctionKeepsStoreOfOriginalRequest()
     {
         const auto before = submit(JobFixture::aPatch()).value();
-        const auto unchanged = corrected(before.id);
-        QCOMPARE(unchanged.clusterName, std::nullopt);
         started(u"eu"_s);
-        QCOMPARE(place(), 1);
         const auto after = submit(JobFixture::aPatch()).value();
-        QVERIFY(after.warnings.contains(u"other_request_waits"_s));
-        started(u"us"_s);
+        started(u"us@us"_s);
         found("us");
-        QCOMPARE(corrected(unchanged.id).clusterName, u"eu"_s);
+        QCOMPARE(corrected(before.id).clusterName, u"default"_s);
         QCOMPARE(corrected(after.id).clusterName, u"eu"_s);
     }
 
-    void undoAndTimedAccessStillWorkAfterStoreIsNamed()
+    void undoAndTimedAccessStillWorkAfterStoreIsRenamed()
     {
         const QUuid agent = started(u"-"_s);
         const Submission undo = undoOfAChange();
         const QUuid id = runningAccess();
+        rename("eu");
         QVERIFY(m_fixture->lifecycle.heartbeat(JobFixture::asAgent(agent),
                                                {.stores = fileStores(u"eu"_s)}));
         const Submission read = JobFixture::aRead({u"K"_s});
         QCOMPARE(submit(read).value().accessRequestId, id);
         // Nobody has approved the store that comes later.
-        started(u"us"_s);
+        started(u"us@us"_s);
         found("us");
         QVERIFY(submit(inStore(JobFixture::aRead({u"K"_s}), u"us"_s))->isPending());
         QCOMPARE(revealedAgain(id).clusterName, u"eu"_s);
         QCOMPARE(submit(undo).value().clusterName, u"eu"_s);
     }
 
-    void undoForUnnamedStoreIsNotRoutedToAnotherStore()
+    void undoForDefaultStoreIsNotRoutedToAnotherStore()
     {
         const QUuid agent = started(u"-"_s);
         const Submission undo = undoOfAChange();
         QVERIFY(m_fixture->lifecycle.revoke(m_fixture->as(m_fixture->admin), agent, {}));
-        const QUuid other = started(u"eu"_s);
+        const QUuid other = started(u"eu@eu"_s);
         found("eu");
         approved(undo);
         QVERIFY(!gets(other, u"eu"_s));
@@ -558,6 +520,8 @@ private Q_SLOTS:
     void changeWrittenToUnknownStoreCannotBeUndone()
     {
         const Submission undo = undoOfAChange();
+        m_fixture->sql("UPDATE access_requests SET store_id = NULL, cluster_name = NULL; UPDATE "
+                       "secrets SET store_id = NULL, cluster_name = ''");
         started(u"eu"_s);
         QVERIFY(
             core::textOf(submit(undo).error()).contains(u"The earlier request cannot be undone"));

@@ -10,6 +10,7 @@
 #include <memory>
 #include <vector>
 
+#include <QJsonDocument>
 #include <QTcpSocket>
 #include <QTest>
 #include <QUrl>
@@ -63,7 +64,12 @@ struct WaitingFixture : BrokerFixture
 
     WaitingAgent started(const QByteArray &stores)
     {
-        WaitingAgent one{.login = mintAgent(), .stores = stores};
+        const QJsonValue store = QJsonDocument::fromJson(stores)[u"stores"][0];
+        const QString name = store[u"cluster_name"].toString();
+        WaitingAgent one{.login = name.isEmpty()
+                                      ? mintAgent()
+                                      : mintAgentFor(store[u"provider_type"].toString(), name),
+                         .stores = stores};
         if (asAgent(one.login, "POST", u"/heartbeat"_s, stores).status / 100 != 2)
             qFatal("the heartbeat has failed");
         return one;

@@ -151,10 +151,10 @@ void TestGitopsPolling::expiredClaimOfKilledServerIsTakenOver()
     PollFixture fixture;
     fixture.watched(1);
     fixture.sql("UPDATE gitops_observations SET polling_state = 'active', claim_id = "
-                "gen_random_uuid(), claimed_until = now() + interval '1 minute'");
+                "gen_random_uuid(), leased_until = now() + interval '1 minute'");
     const auto polling = fixture.polling();
     QCOMPARE(polling.pollDue(PollFixture::system()), 0);
-    fixture.sql("UPDATE gitops_observations SET claimed_until = now() - interval '1 second'");
+    fixture.sql("UPDATE gitops_observations SET leased_until = now() - interval '1 second'");
     QCOMPARE(polling.pollDue(PollFixture::system()), 1);
     QCOMPARE(fixture.polls("app0"), 1);
 }

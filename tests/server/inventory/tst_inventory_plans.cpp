@@ -31,7 +31,7 @@ constexpr std::int64_t maxRowsRead = 900;
 const QByteArray seed = R"(
     INSERT INTO stores (id, provider_type, name, default_mount) SELECT md5('store' || n)::uuid, 'vault', 'store-' || n, 'kv' FROM generate_series(0, 199) n;
     INSERT INTO agents (id, name, secret_hash) SELECT id, name, sha256(name::bytea) FROM stores;
-    INSERT INTO store_agents (agent_id, store_id, reported_name, meant_name, takes_scope) SELECT id, id, name, name, false FROM stores;
+    INSERT INTO store_agents (agent_id, store_id, reported_name, meant_name) SELECT id, id, name, name FROM stores;
     INSERT INTO projects (id, name) SELECT md5('team' || n)::uuid, 'team' || lpad(n::text, 3, '0') FROM generate_series(0, 999) n;
     INSERT INTO environments (project_id, name) SELECT id, unnest('{dev,prod,uat}'::text[]) FROM projects;
     INSERT INTO environment_watches (environment_id, max_age_seconds, outside_changes) SELECT id, 86400, true FROM environments WHERE name = 'prod';

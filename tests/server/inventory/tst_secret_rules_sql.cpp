@@ -25,8 +25,8 @@ const QStringList prefixes{u""_s,     u"pay"_s, u"pay/"_s, u"pay/d"_s, u"Pay/"_s
                            u"p_y/"_s, u"%"_s,   u"É"_s,    u"😀"_s};
 const QStringList refs{u"pay"_s,   u"pay/db"_s, u"payroll"_s, u"Pay/db"_s, u"p_y/x"_s,
                        u"pxy/x"_s, u"É/x"_s,    u"é/x"_s,     u"😀/x"_s};
-// An empty text stands for no name and no mount.
-const QStringList storeNames{u""_s, u"eu"_s, u"us"_s};
+const QStringList storeNames{u"ap"_s, u"eu"_s, u"us"_s};
+// An empty text stands for no mount.
 const QStringList mounts{u""_s, u"kv"_s, u"hr"_s};
 
 /// Each target has an environment of its own, so that every wrong winner shows. Environments of the
@@ -36,7 +36,7 @@ const QByteArray worldWithDates = R"(
     WITH project AS (INSERT INTO projects (name) VALUES ('shop') RETURNING id),
     target AS MATERIALIZED (
         SELECT gen_random_uuid() AS id, type, nullif(mount, '') AS mount, prefix,
-               CASE WHEN store = '' OR random() < 0.3 THEN 'was-' || store ELSE store END AS store
+               CASE WHEN random() < 0.3 THEN 'was-' || store ELSE store END AS store
         FROM unnest($types) type, unnest($stores || NULL::text) store, unnest($mounts) mount, unnest($prefixes) prefix
         WHERE random() < 0.2),
     environment AS (
@@ -65,8 +65,8 @@ const QByteArray worldWithDates = R"(
 const QByteArray worldWithAgents = R"(
     INSERT INTO agents (name, secret_hash, abilities, linked_stores)
     VALUES ('new', sha256('new'), '["orders"]', '[]'), ('old', sha256('old'), '["orders"]', NULL);
-    INSERT INTO store_agents (agent_id, store_id, reported_name, meant_name, takes_scope)
-    SELECT a.id, s.id, s.name, s.name, false FROM agents a, stores s WHERE a.name = 'new')";
+    INSERT INTO store_agents (agent_id, store_id, reported_name, meant_name)
+    SELECT a.id, s.id, s.name, s.name FROM agents a, stores s WHERE a.name = 'new')";
 
 /// Adds the stores, and then runs `world`, in which `$refs` and the like stand for the lists above.
 void createWorld(const test::TestDatabase &db, QRandomGenerator &random, const QByteArray &world)

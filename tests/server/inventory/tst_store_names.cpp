@@ -172,37 +172,26 @@ private Q_SLOTS:
         QCOMPARE(dropAlias("eu", u"prod"_s), 409);
         own.serve(vaultCalled("eu"));
         QCOMPARE(dropAlias("eu", u"prod"_s), 200);
+        const PlayedAgent created(*m_fixture, vaultCalled("prod"));
         QCOMPARE(other.claim(), QJsonObject());
         QCOMPARE(names(), (QStringList{u"eu"_s, u"prod"_s}));
         own.claim(u"patch"_s);
     }
 
-    void unnamedStoreAdoptsNameOnceAllAgentsReportIt()
+    void defaultStoreWithoutAgentIsNotListedButCanBeMerged()
     {
-        PlayedAgent one(*m_fixture, vaultCalled(""));
-        PlayedAgent two(*m_fixture, vaultCalled(""));
-        m_fixture->change(one, changeIn(""), test::noSecret(), secretWith(1, {u"K"_s}));
-        one.serve(vaultCalled("prod"));
-        one.discover({{u"shop/db"_s, 1}});
-        QCOMPARE(names(), QStringList{QString()});
-        two.serve(vaultCalled("prod"));
+        const QString early =
+            m_fixture->submitApproved(SecretFixture::patchOf(u"shop/db"_s, {u"K"_s}));
+        QCOMPARE(names(), QStringList());
+        PlayedAgent agent(*m_fixture, vaultCalled("prod"));
         QCOMPARE(names(), QStringList{u"prod"_s});
-        QCOMPARE(m_fixture->count("secrets"), 1);
-        QCOMPARE(historyIn("prod"), 1);
-    }
+        QCOMPARE(agent.claim(), QJsonObject());
 
-    void storeStaysUnnamedWhileAgentsDisagree()
-    {
-        PlayedAgent one(*m_fixture, vaultCalled(""));
-        PlayedAgent two(*m_fixture, vaultCalled(""));
-        one.serve(vaultCalled("prod"));
-        two.serve(vaultCalled("prd"));
-        m_fixture->submitApproved(changeIn(""));
-        QCOMPARE(two.claim(), QJsonObject());
-        one.claim(u"patch"_s);
-        QCOMPARE(names(), QStringList{QString()});
-        two.serve(vaultCalled("prod"));
+        QCOMPARE(rename("default", u"prod"_s, true).status, 200);
         QCOMPARE(names(), QStringList{u"prod"_s});
+        const QJsonValue job = agent.claim(u"patch"_s);
+        QCOMPARE(job["payload"_L1]["request_id"_L1], early);
+        QCOMPARE(job["payload"_L1]["target_provider_config"_L1]["kvMount"_L1], u"kv"_s);
     }
 
     void storesMergeOnlyOnExplicitAdminRequest()
@@ -212,14 +201,15 @@ private Q_SLOTS:
         const QString waiting = m_fixture->submitApproved(changeIn(""));
         PlayedAgent next(*m_fixture, vaultCalled("prod"));
         next.discover({{u"shop/db"_s, 1}});
-        QCOMPARE(rename("", u"prod"_s, true).status, 409);
+        QCOMPARE(rename("default", u"prod"_s, true).status, 409);
         revoke(former);
         QCOMPARE(next.claim(), QJsonObject());
         QCOMPARE(historyIn("prod"), 0);
-        QVERIFY(m_fixture->read(pathOf(""))["name_note"_L1].toString().contains(u"store rename"));
+        QVERIFY(m_fixture->read(pathOf("default"))["name_note"_L1].toString().contains(
+            u"store rename"));
 
-        QCOMPARE(rename("", u"prod"_s).status, 409);
-        QCOMPARE(rename("", u"prod"_s, true).status, 200);
+        QCOMPARE(rename("default", u"prod"_s).status, 409);
+        QCOMPARE(rename("default", u"prod"_s, true).status, 200);
         QCOMPARE(names(), QStringList{u"prod"_s});
         QCOMPARE(m_fixture->listed(), QStringList{u"shop/db"_s});
         QCOMPARE(historyIn("prod"), 1);
@@ -273,7 +263,7 @@ private Q_SLOTS:
             u"marked this as expected on "_s));
     }
 
-    void unnamedStoreCanBeSelectedExplicitly()
+    void defaultStoreCanBeSelectedWithEmptyName()
     {
         PlayedAgent prod(*m_fixture, vaultCalled("prod"));
         prod.discover({{u"shop/db"_s, 1}});
@@ -282,8 +272,8 @@ private Q_SLOTS:
         PlayedAgent unnamed(*m_fixture, vaultCalled(""));
         unnamed.discover({{u"other/db"_s, 1}});
         const QJsonObject request = m_fixture->submit(changeIn(""));
-        QCOMPARE(u"/stores/"_s + request["store_id"_L1].toString(), pathOf(""));
-        QCOMPARE(request["unnamed_store"_L1], true);
+        QCOMPARE(u"/stores/"_s + request["store_id"_L1].toString(), pathOf("default"));
+        QCOMPARE(request["cluster_name"_L1], u"default"_s);
 
         // Released callers send an empty name for none.
         QJsonObject body =
@@ -294,17 +284,17 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->trySubmit(body).status, 422);
 
         revoke(unnamed);
-        QCOMPARE(m_fixture->send("DELETE", pathOf(""), {}).status, 204);
-        QVERIFY(m_fixture->trySubmit(changeIn("")).body.contains("no unnamed store"));
+        QCOMPARE(m_fixture->send("DELETE", pathOf("default"), {}).status, 204);
+        QVERIFY(m_fixture->trySubmit(changeIn("")).body.contains("An empty store name"));
     }
 
-    void requestForUnnamedStoreFailsIfOnlyNamedStoresExist()
+    void emptyStoreNameIsRefusedIfOnlyOtherStoresExist()
     {
         PlayedAgent prod(*m_fixture, vaultCalled("prod"));
         PlayedAgent dev(*m_fixture, vaultCalled("dev"));
         prod.discover({{u"shop/db"_s, 1}});
         dev.discover({{u"other/db"_s, 1}});
-        QVERIFY(m_fixture->trySubmit(changeIn("")).body.contains("no unnamed store"));
+        QVERIFY(m_fixture->trySubmit(changeIn("")).body.contains("An empty store name"));
     }
 
     void aForgottenStoreIsMergedIntoItsSuccessor()
@@ -315,34 +305,19 @@ private Q_SLOTS:
         PlayedAgent next(*m_fixture, vaultCalled("prod"));
         next.discover({{u"shop/db"_s, 1}});
         revoke(former);
-        const QString path = pathOf("");
+        const QString path = pathOf("default");
         QCOMPARE(m_fixture->send("DELETE", path, {}).status, 204);
         QCOMPARE(names(), QStringList{u"prod"_s});
         QCOMPARE(m_fixture->read(u"/stores?with_forgotten=true"_s)[0]["is_forgotten"_L1], true);
 
-        QCOMPARE(rename("", u"prod"_s).status, 409);
+        QCOMPARE(rename("default", u"prod"_s).status, 409);
         const QString newer = pathOf("prod");
-        QCOMPARE(rename("", u"prod"_s, true).status, 200);
+        QCOMPARE(rename("default", u"prod"_s, true).status, 200);
         QCOMPARE(pathOf("prod"), path);
         QCOMPARE(m_fixture->send("PUT", newer + u"/name"_s, {{u"name"_s, u"eu"_s}}).status, 404);
         QCOMPARE(historyIn("prod"), 1);
         QCOMPARE(QJsonValue(next.claim(u"patch"_s))["payload"_L1]["request_id"_L1], waiting);
         QCOMPARE(m_fixture->submit(changeIn("")).value("cluster_name"_L1), u"prod"_s);
-    }
-
-    void agentWithoutStoresShowsWarningOnceRuleNamesAStore()
-    {
-        const PlayedAgent prod(*m_fixture, vaultCalled("prod"));
-        const auto silent = m_fixture->mintAgent("{}");
-        QVERIFY(m_fixture->asAgent(silent, "POST", u"/heartbeat"_s, "{}").status < 300);
-        const auto noteOf = [&](const QString &id) {
-            return m_fixture->read(u"/agents/"_s + id)["store_note"_L1].toString();
-        };
-        QCOMPARE(noteOf(silent.id), QString());
-        needTwoApprovals(u"cluster_name"_s, u"prod"_s);
-        QVERIFY(noteOf(silent.id).contains(u"reports no stores"));
-        QVERIFY(noteOf(silent.id).contains(u"with --store"));
-        QCOMPARE(noteOf(prod.id()), QString());
     }
 
     void aForgottenStoreKeepsItsNameAndItsHistory()
@@ -353,7 +328,7 @@ private Q_SLOTS:
         const QString change =
             m_fixture->change(dev, changeIn(""), secretWith(1, {u"K"_s}), secretWith(2, {u"K"_s}));
         revoke(dev);
-        const QString path = pathOf("");
+        const QString path = pathOf("default");
         QCOMPARE(m_fixture->send("DELETE", path, {}).status, 204);
         prod.discover({{u"shop/db"_s, 1}});
         QCOMPARE(historyIn("prod"), 0);
@@ -362,25 +337,22 @@ private Q_SLOTS:
                             {{u"justification"_s, u"back"_s}}, u"developer"_s)
                      .status,
                  409);
-        QCOMPARE(rename("", u"dev"_s, true).status, 409);
-        QCOMPARE(dropAlias("", u"dev"_s), 404);
+        QCOMPARE(rename("default", u"dev"_s, true).status, 409);
+        QCOMPARE(dropAlias("default", u"dev"_s), 404);
 
         const PlayedAgent again(*m_fixture, vaultCalled(""));
         QCOMPARE(m_fixture->read(path)["agent_count"_L1], 1);
-        QCOMPARE(historyIn(""), 1);
+        QCOMPARE(historyIn("default"), 1);
     }
 
-    void targetStillMatchesAliasOfForgottenStore()
+    void namesOfForgottenStoreAreRefused()
     {
         const PlayedAgent agent(*m_fixture, vaultCalled("prod"));
         revoke(agent);
         QCOMPARE(rename("prod", u"eu"_s).status, 200);
         QCOMPARE(m_fixture->send("DELETE", pathOf("eu"), {}).status, 204);
-        m_fixture->watchShop({{u"outside_changes"_s, true}});
-        m_fixture->sql("UPDATE environment_targets SET cluster_name = 'prod'");
-
-        const QJsonObject request = m_fixture->submit(changeIn("prod"));
-        QCOMPARE(request["target_scope"_L1]["environment"_L1].toString(), u"prod"_s);
+        for (const char *name : {"prod", "eu"})
+            QVERIFY(m_fixture->trySubmit(changeIn(name)).body.contains("Unknown store"));
     }
 
     void changeInOneStoreDoesNotMaskOutsideChangeInAnother()

@@ -394,11 +394,11 @@ void TestStoreRoutes::discoveringUnnamedStoreRequiresNewerAgent()
     newer.complete(job);
 
     const QJsonValue secret = fixture.read(u"/secrets"_s)["items"_L1][0];
-    QCOMPARE(secret["cluster_name"_L1], QJsonValue(QString()));
+    QCOMPARE(secret["cluster_name"_L1], u"default"_s);
     const QJsonObject request = fixture.submit(
         SecretFixture::patchOf(u"app/db"_s, {u"K"_s}, {{u"cluster_name"_s, QString()}}));
     QCOMPARE(request["secret_id"_L1], secret["id"_L1]);
-    QVERIFY(!request.contains("cluster_name"_L1));
+    QCOMPARE(request["cluster_name"_L1], u"default"_s);
 }
 
 void TestStoreRoutes::secretsAreMarkedMissingOnlyAfterSuccessfulDiscovery()

@@ -178,8 +178,8 @@ private Q_SLOTS:
         QCOMPARE(broker.asAgent(broker.agent, "POST", u"/heartbeat"_s, sealed).status, 204);
         broker.sql("UPDATE agents SET status = 'stale', last_seen_at = now() - interval '3 days'");
         QCOMPARE(broker.ask(u"prod/db"_s).error(), u"signature_required"_s);
-        // The store without a name gets the jobs for this one.
-        QCOMPARE(broker.ask(u"prod/db"_s, true, {{u"cluster_name"_s, u"eu"_s}}).error(),
+        // The lock file has no name for this store.
+        QCOMPARE(broker.ask(u"prod/db"_s, true, {{u"cluster_name"_s, u"default"_s}}).error(),
                  u"signature_required"_s);
         QCOMPARE(broker.submit(test::orderBy(carl)).status, 201);
     }

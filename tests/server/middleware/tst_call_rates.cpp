@@ -30,7 +30,7 @@ private Q_SLOTS:
             refused += other.take(call).isAdmitted ? 0 : 1;
         QVERIFY2(refused >= 4, qPrintable(QString::number(refused)));
         QCOMPARE(
-            fixture.value("SELECT replenished_at <= now() + interval '60 seconds' FROM call_rates"),
+            fixture.value("SELECT full_again_at <= now() + interval '60 seconds' FROM call_rates"),
             u"t"_s);
     }
 };

@@ -247,7 +247,7 @@ void TestNotifications::messageClaimedByKilledServerIsRetried()
     setChannels(fixture, hookAt(receiver));
     // State of a message whose server was killed during the delivery.
     fixture.sql("CREATE FUNCTION claim_at_once() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN "
-                "NEW.attempt_id := gen_random_uuid(); NEW.attempts := 1; "
+                "NEW.delivery_attempt_id := gen_random_uuid(); NEW.attempts := 1; "
                 "NEW.due_at := now() + interval '1 hour'; RETURN NEW; END $$;"
                 "CREATE TRIGGER test_claim BEFORE INSERT ON notification_outbox FOR EACH ROW "
                 "EXECUTE FUNCTION claim_at_once()");

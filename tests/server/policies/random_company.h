@@ -141,7 +141,7 @@ private:
         if (oneIn(2))
             addStore(u"azure-kv"_s, u"cloud"_s);
         if (oneIn(2))
-            addStore(u"file"_s, {});
+            addStore(u"file"_s, u"default"_s);
     }
 
     void addProject()

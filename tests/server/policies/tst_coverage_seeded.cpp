@@ -100,15 +100,16 @@ public:
     {
         fixture.sql(R"(
             INSERT INTO stores (provider_type, name, default_mount, auto_discover)
-            VALUES ('vault', 'eu', 'kv', false), ('vault', 'us', 'team', false), ('azure-kv', 'cloud', NULL, false), ('file', '', NULL, false);
+            VALUES ('vault', 'eu', 'kv', false), ('vault', 'us', 'team', false), ('azure-kv', 'cloud', NULL, false), ('file', 'default', NULL, false);
             INSERT INTO workflow_definitions (name, min_approvers) SELECT 'w' || n, n FROM generate_series(0, 3) AS n;
             INSERT INTO projects (name) VALUES ('shop'), ('crm');
             INSERT INTO environments (project_id, name, type) SELECT id, kind, kind FROM projects, unnest(ARRAY['dev', 'prod']) AS kind)");
         QByteArray inserts;
         for (int count = 0; count < 24; ++count) {
-            const QStringList place = pick({u"eu vault kv"_s, u"eu vault kv"_s, u"eu vault team"_s,
-                                            u"us vault team"_s, u"cloud azure-kv "_s, u" file "_s})
-                                          .split(u' ');
+            const QStringList place =
+                pick({u"eu vault kv"_s, u"eu vault kv"_s, u"eu vault team"_s, u"us vault team"_s,
+                      u"cloud azure-kv "_s, u"default file "_s})
+                    .split(u' ');
             QString path = pick({u"a/"_s, u"ab/"_s, u"b/"_s});
             path += pick({u"prod/s"_s, u"x/s"_s}) + QString::number(count);
             if (place[1] == "azure-kv"_L1)

@@ -251,7 +251,7 @@ private Q_SLOTS:
     void sliceConsidersOtherFoldersIfPolicyNamesUnknownStore()
     {
         Scenario company(m_fixture);
-        company.store("file", "");
+        company.store("file", "default");
         company.policy("b/ cluster_name=eu", 2);
         company.compareAddingAndRemoving("a/ provider_type=file cluster_name=eu", 2);
     }

@@ -375,7 +375,7 @@ private Q_SLOTS:
         QCOMPARE(shop.protect({}, u"kv/shop/prod/"_s).error(), u"cluster_ambiguous"_s);
     }
 
-    void unnamedStoreCanBeProtectedOnlyIfNoOtherStoreHasItsType()
+    void protectionOfDefaultStoreCoversNoOtherStore()
     {
         SecretFixture site;
         test::PlayedAgent agent(site, test::servedVault({}, u"kv"_s));
@@ -395,9 +395,8 @@ private Q_SLOTS:
         VERIFY_STATUS(site.send("POST", vote, {}, u"ben"_s), 200);
 
         site.sql("INSERT INTO stores (provider_type, name) VALUES ('vault', 'us')");
-        const Reply refused = protect(u"vault/:crm/"_s);
-        QVERIFY2(refused.error() == u"invalid_target" && refused.body.contains("Rename the store"),
-                 refused.body.constData());
+        VERIFY_STATUS(protect(u"vault/:crm/"_s), 200);
+        QCOMPARE(site.count("policy_rules WHERE selector ->> 'cluster_name' = 'default'"), 2);
     }
 
     void slashIsNotAppendedForStoreWithoutFolders_data()

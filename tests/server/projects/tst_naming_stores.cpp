@@ -22,7 +22,12 @@ std::vector<api::NamedStore> someStores(std::mt19937 &dice, unsigned currentOfTe
     for (const QString &type : {u"vault"_s, u"aws-sm"_s, u"azure-kv"_s}) {
         for (const QString &name : {u"eu"_s, u""_s, u"vault"_s, u"us"_s, u"aws-sm"_s, u"old"_s}) {
             const auto roll = dice() % 4;
-            if (roll < 2)
+            if (roll < 2 && name.isEmpty())
+                stores.push_back({.id = QUuid::createUuid(),
+                                  .providerType = type,
+                                  .name = u"default"_s,
+                                  .aliases = {name}});
+            else if (roll < 2)
                 stores.push_back({.id = QUuid::createUuid(),
                                   .providerType = type,
                                   .name = name,

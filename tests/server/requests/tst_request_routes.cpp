@@ -130,8 +130,7 @@ void TestRequestRoutes::submitReturnsRequestWithoutValues()
                             "created_at",
                             "updated_at"})
         QVERIFY2(object.contains(QLatin1StringView(key)), key);
-    for (const char *key :
-         {"approvals", "job_id", "reject_reason", "failure_reason", "cluster_name"})
+    for (const char *key : {"approvals", "job_id", "reject_reason", "failure_reason"})
         QVERIFY2(!object.contains(QLatin1StringView(key)), key);
     QCOMPARE(object.value(u"status"_s).toString(), u"pending"_s);
     QCOMPARE(object.value(u"target_scope"_s).toObject(),

@@ -107,10 +107,7 @@ private Q_SLOTS:
             client::await<std::optional<client::ClaimedJob>>([&](QObject *context, auto callback) {
                 const std::vector<client::ServedStore> stores{
                     {.type = u"file"_s, .paused = client::Paused::All},
-                    {.type = u"k8s"_s,
-                     .cluster = u"eu"_s,
-                     .servesScope = true,
-                     .paused = client::Paused::Patches}};
+                    {.type = u"k8s"_s, .cluster = u"eu"_s, .paused = client::Paused::Patches}};
                 fixture.api.claim(3s, stores, context, callback);
             });
         QVERIFY(job.has_value());
@@ -118,7 +115,7 @@ private Q_SLOTS:
             fixture.server.requests().at(0).body,
             R"({"stores":[)"
             R"({"provider_type":"file","paused":"all"},{"provider_type":"k8s",)"
-            R"("cluster_name":"eu","serves_scope":true,"paused":"patches"}],)"
+            R"("cluster_name":"eu","paused":"patches"}],)"
             R"("abilities":["versions","generate","remove","undo","discover_unnamed","any_names","bases"]})"_ba);
         const auto released = client::await<void>([&](QObject *context, auto callback) {
             fixture.api.release(claim, {.storeTrouble = u"vault is sealed"_s, .wroteNothing = true},

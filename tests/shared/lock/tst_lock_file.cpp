@@ -212,6 +212,8 @@ private Q_SLOTS:
         QCOMPARE(find(vault, u"prod/db"_s), u"refused"_s);
         locks.push_back(read(usualFile().replace("cluster_name: eu,", "")).value());
         QCOMPARE(find(vault, u"prod/db"_s), u"vault kv/prod/db"_s);
+        // The server calls this store `default`, but its orders have no store.
+        QCOMPARE(find(vault, u"prod/db"_s, {}, u"default"_s), u"vault kv/prod/db"_s);
     }
 
     void serverCannotResolveLockedNameToAnotherSecret()

@@ -182,6 +182,16 @@ BrokerFixture::BenchAgent BrokerFixture::mintAgent(const QByteArray &scope)
             .secret = reply.object().value("agent_secret"_L1).toString().toLatin1()};
 }
 
+BrokerFixture::BenchAgent BrokerFixture::mintAgentFor(const QString &providerType,
+                                                      const QString &name)
+{
+    const QString findScope = uR"(
+        SELECT CASE WHEN count(*) = 0 THEN '{}' ELSE jsonb_build_object('clusters', jsonb_agg(name) || to_jsonb(ARRAY['%2', 'default'])) END
+        FROM stores WHERE provider_type = '%1' AND NOT is_forgotten AND NOT awaits_agent AND id IS DISTINCT FROM sb_store_called('%1', '%2'))"_s;
+    return mintAgent(
+        value(findScope.arg(providerType, name.isEmpty() ? u"default"_s : name).toUtf8()).toUtf8());
+}
+
 Reply BrokerFixture::asAgent(const BenchAgent &agent, const QByteArray &method,
                              const QString &pathBehindId, const QByteArray &body,
                              client::HttpHeaders headers)
@@ -197,7 +207,7 @@ QByteArray BrokerFixture::scimToken()
 {
     const QByteArray token = "sbs_" + QByteArray(43, 's');
     if (!std::exchange(m_hasScimToken, true))
-        sql("INSERT INTO scim_tokens (id, name, bearer_hash, created_by) VALUES "
+        sql("INSERT INTO scim_tokens (id, name, bearer_digest, created_by) VALUES "
             "(gen_random_uuid(), 'directory', sha256('" +
             token + "'), 'test')");
     return token;

@@ -77,6 +77,10 @@ public:
 
     /// Mints an agent as `admin`. `scope` is JSON.
     BenchAgent mintAgent(const QByteArray &scope = "{}");
+    /// Creates an agent that may serve this store, or `default` if `name` is empty. Its scope is
+    /// empty unless the type has other stores. It then has all their names, so that tests can move
+    /// the agent.
+    BenchAgent mintAgentFor(const QString &providerType, const QString &name);
     [[nodiscard]] Reply asAgent(const BenchAgent &agent, const QByteArray &method,
                                 const QString &pathBehindId, const QByteArray &body = {},
                                 client::HttpHeaders headers = {});

@@ -55,9 +55,9 @@ QStringList PlayedAgent::allAbilities()
 
 PlayedAgent::PlayedAgent(BrokerFixture &fixture, const QJsonObject &store,
                          const QStringList &abilities)
-    : m_fixture(fixture),
-      m_agent(fixture.mintAgent()), m_report{
-                                        {u"abilities"_s, QJsonArray::fromStringList(abilities)}}
+    : m_fixture(fixture), m_agent(fixture.mintAgentFor(store["provider_type"_L1].toString(),
+                                                       store["cluster_name"_L1].toString())),
+      m_report{{u"abilities"_s, QJsonArray::fromStringList(abilities)}}
 {
     serve(store);
 }

@@ -58,7 +58,7 @@ bool hasStoreFor(const QJsonObject &filter, const QString &jobType, const QJsonO
         return store[u"provider_type"_s] == payload.value(u"target_provider_type"_s) &&
                paused != u"all" && !(paused == u"patches" && jobType == u"patch") &&
                (cluster.isUndefined() || store[u"cluster_name"_s].isUndefined() ||
-                store[u"serves_scope"_s].toBool() || store[u"cluster_name"_s] == cluster);
+                store[u"cluster_name"_s] == cluster);
     });
 }
 

@@ -9,7 +9,7 @@
 namespace sb::test {
 
 /// Reads `eu+us`, the file stores of an agent. `-` has no name, `none` is an empty list, and `old`
-/// sends no list. As in sb-agent, the first store also serves the agent's scope.
+/// sends no list.
 inline std::optional<QJsonArray> fileStores(const QString &names)
 {
     using namespace Qt::StringLiterals;
@@ -20,8 +20,6 @@ inline std::optional<QJsonArray> fileStores(const QString &names)
         QJsonObject store{{u"provider_type"_s, u"file"_s}};
         if (name != u"-")
             store.insert(u"cluster_name"_s, name);
-        if (name != u"-" && stores.isEmpty())
-            store.insert(u"serves_scope"_s, true);
         stores.append(store);
     }
     return stores;

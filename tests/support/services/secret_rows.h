@@ -23,8 +23,21 @@ inline const QByteArray linkSecrets = R"(;
 
 /// Gives each secret the store that its columns name, and adds that store if there is none.
 inline const QByteArray linkStores = R"(;
-    INSERT INTO stores (provider_type, name, auto_discover) SELECT DISTINCT provider_type, cluster_name, false FROM secrets ON CONFLICT DO NOTHING;
+    INSERT INTO stores (provider_type, name, auto_discover) SELECT DISTINCT provider_type, cluster_name, false FROM secrets WHERE store_id IS NULL
+    ON CONFLICT (provider_type, name) DO UPDATE SET awaits_agent = false;
     UPDATE secrets s SET store_id = st.id FROM stores st WHERE s.store_id IS NULL AND (s.provider_type, s.cluster_name) = (st.provider_type, st.name);)";
+
+/// Adds a store as if a request had named it before its first agent ran. Requests can then name it,
+/// but it isn't listed or chosen for requests that name no store.
+inline QByteArray awaitingStore(const QByteArray &store, const QByteArray &provider)
+{
+    return "INSERT INTO stores (name, provider_type, auto_discover, awaits_agent) VALUES ('" +
+           store + "', '" + provider + "', false, true) ON CONFLICT DO NOTHING;";
+}
+
+/// Gives each store `default` the empty alias, as the server does.
+inline const QByteArray aliasDefaultStores = R"(
+    INSERT INTO store_aliases (provider_type, name, store_id) SELECT provider_type, '', id FROM stores WHERE name = 'default' ON CONFLICT DO NOTHING;)";
 
 /// Adds a secret that a discovery has listed, with its store, or adopts the row that a request has
 /// made.
@@ -33,13 +46,14 @@ inline QByteArray listedSecret(const QByteArray &store, const QByteArray &provid
 {
     return "WITH store AS (INSERT INTO stores (name, provider_type, auto_discover) VALUES ('" +
            store + "', '" + provider + R"(', false)
-                       ON CONFLICT (provider_type, name) DO UPDATE SET is_forgotten = false RETURNING *)
+                       ON CONFLICT (provider_type, name) DO UPDATE SET is_forgotten = false, awaits_agent = false RETURNING *)
         INSERT INTO secrets (store_id, cluster_name, provider_type, secret_ref, provider_config)
         SELECT id, name, provider_type, ')" +
            ref + "', jsonb_strip_nulls(jsonb_build_object('kvMount', nullif('" + mount +
            R"(', ''))) FROM store
         ON CONFLICT (cluster_name, provider_type, secret_ref, kv_mount, store_id) WHERE merged_into IS NULL
-        DO UPDATE SET status = 'present', is_discovered = true, known_since = now(), known_until = now();)";
+        DO UPDATE SET status = 'present', is_discovered = true, known_since = now(), known_until = now();)" +
+           aliasDefaultStores;
 }
 
 /// Says that a discovery has listed all secrets of a store's mount. Only then are others unseen.
@@ -48,10 +62,11 @@ inline QByteArray finishedDiscovery(const QByteArray &store, const QByteArray &p
 {
     return "WITH store AS (INSERT INTO stores (name, provider_type, auto_discover) VALUES ('" +
            store + "', '" + provider + R"(', false)
-                       ON CONFLICT (provider_type, name) DO UPDATE SET last_discovery_at = now() RETURNING id)
+                       ON CONFLICT (provider_type, name) DO UPDATE SET last_discovery_at = now(), awaits_agent = false RETURNING id)
         INSERT INTO discoveries (store_id, kv_mount, prefix, labels, not_listed, started_at)
         SELECT id, nullif(')" +
-           mount + "', ''), '', '{}', '[]', now() FROM store ON CONFLICT DO NOTHING;";
+           mount + "', ''), '', '{}', '[]', now() FROM store ON CONFLICT DO NOTHING;" +
+           aliasDefaultStores;
 }
 
 } // namespace sb::test

@@ -145,7 +145,7 @@ void TestInvitations::linkActivatesOnlyInvitedAccountOnce()
     QCOMPARE(memberOf(ben, "status"), u"shown"_s);
     QCOMPARE(ben.json()[u"roles"], QJsonValue(QJsonArray{u"developer"_s}));
     QCOMPARE(fixture.count("invitations WHERE expires_at = created_at + interval '72 hours' AND "
-                           "sealed_link IS NULL AND token_hash = sha256('" +
+                           "sealed_link IS NULL AND link_digest = sha256('" +
                            tokenIn(ben) + "')"),
              1);
     QVERIFY(!shownNow(fixture, ben).body.contains(tokenIn(ben)));
@@ -456,7 +456,7 @@ void TestInvitations::invitationWithIdentityProviderDoesNotCreateAccount()
     QVERIFY2(text.contains("Sign in: " + start.toLatin1()) && !text.contains('#'),
              text.constData());
     QCOMPARE(fixture.count("users WHERE email LIKE 'ben@%'"), 0);
-    QCOMPARE(fixture.count("invitations WHERE token_hash IS NULL"), 1);
+    QCOMPARE(fixture.count("invitations WHERE link_digest IS NULL"), 1);
 
     // No mail promises a login that would fail.
     company.adjust = [](config::ServerConfig &config) {

@@ -327,7 +327,7 @@ void TestAuthRoutes::rateLimitIsSharedAcrossServers()
         QVERIFY2(wait >= 1 && wait <= 20, limited.header("retry-after").constData());
     }
     // At 3 attempts a minute, 20 s allow one more attempt on either server.
-    fixture.sql("UPDATE call_rates SET replenished_at = replenished_at - interval '20 seconds'");
+    fixture.sql("UPDATE call_rates SET full_again_at = full_again_at - interval '20 seconds'");
     QCOMPARE(elsewhere.send(guess).status, 401);
     QCOMPARE(fixture.http->send(guess).status, 429);
 }

@@ -161,7 +161,7 @@ void TestPasswordRoutes::requiredPasswordChangeBlocksOtherRoutes()
 {
     BrokerFixture fixture([](config::ServerConfig &config) { config.gitops.enabled = true; });
     fixture.tokenOf(u"developer"_s);
-    fixture.sql("UPDATE users SET needs_new_password = true WHERE email LIKE 'developer@%'");
+    fixture.sql("UPDATE users SET password_needs_change = true WHERE email LIKE 'developer@%'");
     QCOMPARE(fixture.get(mePath, u"developer"_s).object().value("must_change_password"_L1),
              QJsonValue(true));
     const QByteArrayList open{"/api/v1/users/me", "/api/v1/auth/logout", "/api/v1/auth/password"};
@@ -185,7 +185,7 @@ void TestPasswordRoutes::requiredPasswordChangeBlocksOtherRoutes()
                        passwordBody(BrokerFixture::password, "another long password"))
                  .status,
              204);
-    QCOMPARE(fixture.count("users WHERE needs_new_password"), 0);
+    QCOMPARE(fixture.count("users WHERE password_needs_change"), 0);
 }
 
 QTEST_GUILESS_MAIN(TestPasswordRoutes)

@@ -246,7 +246,7 @@ private Q_SLOTS:
         const QString me = QString::fromLatin1(routes::me);
         broker().addUser(u"starter"_s);
         const QByteArray other = broker().login(u"starter"_s);
-        broker().sql("UPDATE users SET needs_new_password = true WHERE email LIKE 'starter@%'");
+        broker().sql("UPDATE users SET password_needs_change = true WHERE email LIKE 'starter@%'");
         m_fixture->provider.behave({.person = person(u"starter-1"_s, u"starter@example.org"_s)});
         const Reply linked =
             m_fixture->exchange(valueIn(m_fixture->logIn(), u"code"_s), ProviderFixture::verifier,

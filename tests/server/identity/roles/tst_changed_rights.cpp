@@ -60,7 +60,7 @@ void TestChangedRights::lossOfSessionOrPermissionAppliesImmediately_data()
     row("expired", "UPDATE sessions SET expires_at = now() - interval '1 second'", 401);
     row("deleted session", "DELETE FROM sessions", 401);
     row("disabled", "UPDATE users SET enabled = false", 401);
-    row("must change the password", "UPDATE users SET needs_new_password = true", 403);
+    row("must change the password", "UPDATE users SET password_needs_change = true", 403);
     row("grant revoked", "DELETE FROM user_roles", 403);
     row("all grants removed", "TRUNCATE user_roles", 403);
     row("grant moved to somebody else",

@@ -111,7 +111,7 @@ void TestUserRoutes::userCreatedWithGivenPasswordCanLogInButMustChangeIt()
     QVERIFY(!made.object().contains("password"_L1));
     QVERIFY(!made.object().contains("display_name"_L1));
     QCOMPARE(loginWith(fixture, "bob@example.org", newPassword).status, 200);
-    QCOMPARE(fixture.count("users WHERE email = 'bob@example.org' AND needs_new_password"), 1);
+    QCOMPARE(fixture.count("users WHERE email = 'bob@example.org' AND password_needs_change"), 1);
     QCOMPARE(fixture.count("user_roles WHERE user_id = (SELECT id FROM users WHERE email = "
                            "'bob@example.org')"),
              0);
@@ -126,7 +126,7 @@ void TestUserRoutes::serviceAccountIsCreatedWithoutPassword()
     QCOMPARE(made.object().value("kind"_L1).toString(), u"service"_s);
     QVERIFY(!made.object().contains("password"_L1));
     QCOMPARE(fixture.count("users WHERE email = 'ci@example.org' AND password_hash IS NULL AND NOT "
-                           "needs_new_password"),
+                           "password_needs_change"),
              1);
     QCOMPARE(loginWith(fixture, "ci@example.org", newPassword).error(), u"invalid_credentials"_s);
 }

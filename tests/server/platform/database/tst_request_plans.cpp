@@ -44,7 +44,7 @@ const QByteArray seed = R"(
     INSERT INTO agents (id, name, secret_hash, scope_providers, abilities, last_seen_at, linked_at, stores, linked_stores)
     SELECT id, name, sha256(name::bytea), '{vault}', '["inspect"]', now() + interval '1 day', now(), told, told
     FROM stores, jsonb_build_array(jsonb_build_object('provider_type', 'vault', 'cluster_name', name)) AS told;
-    INSERT INTO store_agents (agent_id, store_id, reported_name, meant_name, takes_scope) SELECT id, id, name, name, false FROM stores;
+    INSERT INTO store_agents (agent_id, store_id, reported_name, meant_name) SELECT id, id, name, name FROM stores;
     CREATE TABLE teams AS
     SELECT n, md5('team' || n)::uuid AS id, 'team' || n || '/' AS folder, md5('store' || n)::uuid AS store_id, 'store-' || n AS store,
            md5('leads' || n)::uuid AS leads,
@@ -300,8 +300,7 @@ private Q_SLOTS:
     void jobClaimQueriesReadFewRows()
     {
         check("the agent's stores", [](Transaction &tx) {
-            const auto state = storage::store_links::check(tx, idOf("store7"), std::nullopt);
-            return state.isSettled && !state.hasRequestWithoutStore;
+            return storage::store_links::isSettled(tx, idOf("store7"), std::nullopt);
         });
         check("without a job", [](Transaction &tx) { return !claimOf(tx, "store9"); });
         check("with a job", [](Transaction &tx) {

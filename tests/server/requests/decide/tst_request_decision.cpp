@@ -42,6 +42,7 @@ void TestRequestDecision::oneVoteApprovesAndQueuesTheJob()
     const QUuid abe = fixture.addUser(u"Abe"_s, {u"approver"_s});
     const QUuid shop = fixture.addProject(u"shop"_s, {u"prod"_s});
     fixture.addTarget(u"prod"_s);
+    fixture.sql(test::awaitingStore("eu", "file"));
     auto submission = RequestFixture::aPatch({{u"A"_s, "1"}, {u"B"_s, "2"}});
     submission.projectId = shop;
     submission.environment = u"prod"_s;
@@ -353,6 +354,7 @@ void TestRequestDecision::sqlAndCppAgreeOnEligibleVoters()
             fixture.sql("UPDATE users SET enabled = false WHERE id = " + quoted(user));
         people.push_back(user);
     }
+    fixture.sql(test::awaitingStore("eu", "file"));
     int eligible = 0;
     for (const char *workflow : {"approver_role_id = NULL, allow_self_approval = true",
                                  "approver_role_id = (SELECT id FROM roles WHERE name = 'title'), "
@@ -382,4 +384,5 @@ void TestRequestDecision::sqlAndCppAgreeOnEligibleVoters()
 }
 
 QTEST_GUILESS_MAIN(TestRequestDecision)
+#include "tests/support/services/secret_rows.h"
 #include "tst_request_decision.moc"

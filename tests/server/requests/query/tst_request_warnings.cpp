@@ -292,6 +292,7 @@ void TestRequestWarnings::warnsIfDiscoveryDidNotFindSecret()
     QVERIFY(warnings(fixture, mistyped.id).contains(code));
     QVERIFY(!ask(u"shop/database"_s).warnings.contains(code));
     QVERIFY(ask(u"shop/databse"_s, u"eu"_s).warnings.contains(code));
+    fixture.sql(test::awaitingStore("us", "file"));
     QVERIFY2(!ask(u"shop/databse"_s, u"us"_s).warnings.contains(code), "no discovery there");
     // A request that was executed proves that the secret exists.
     QVERIFY(fixture.decision.approve(fixture.as(fixture.abe), mistyped.id, {}));
@@ -448,10 +449,10 @@ void TestRequestWarnings::queryReturnsConsistentSnapshotDuringConcurrentDecision
     JobFixture fixture;
     const QUuid request = fixture.submitted(fixture.dora, JobFixture::aPatch());
     // The look at the agents takes a while here.
-    fixture.sql("CREATE OR REPLACE FUNCTION sb_agents_for(store uuid, provider text, wanted "
-                "text, in_detail boolean) "
-                "RETURNS jsonb LANGUAGE sql AS $$ SELECT jsonb_build_object('live', true) FROM "
-                "pg_sleep(0.5) $$");
+    fixture.sql(
+        "CREATE OR REPLACE FUNCTION sb_agents_for(store uuid, provider text, in_detail boolean) "
+        "RETURNS jsonb LANGUAGE sql AS $$ SELECT jsonb_build_object('live', true) FROM "
+        "pg_sleep(0.5) $$");
     std::jthread approver([&] {
         fixture.sql(R"(
             DO $$ BEGIN

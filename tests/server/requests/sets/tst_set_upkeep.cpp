@@ -1,7 +1,6 @@
 // Sets in the event stream, in redactions, in store merges and in archives.
 #include "server/maintenance/archive_repository.h"
 #include "server/maintenance/archiver.h"
-#include "server/requests/submit/late_placement.h"
 #include "tests/server/requests/sets/set_broker.h"
 #include "tests/support/broker/event_reader.h"
 #include "tests/support/services/own_cluster.h"
@@ -142,10 +141,6 @@ private Q_SLOTS:
         const test::Reply merged = broker.send("PUT", u"/stores/%1/name"_s.arg(store),
                                                {{u"name"_s, u"us"_s}, {u"merge"_s, true}});
         QVERIFY2(merged.status == 200, merged.body.constData());
-        const services::AuditLog log;
-        services::placeWaitingRequests(services::UnitOfWork(broker.db.database, log),
-                                       {.actor = {.kind = domain::IdentityKind::System},
-                                        .correlationId = QUuid::createUuid()});
         QCOMPARE(broker.statuses(ids), u"failed failed failed"_s);
         QCOMPARE(broker.request(ids[0]).value(u"failure_reason"),
                  u"Another request in the set failed."_s);

@@ -137,6 +137,7 @@ private Q_SLOTS:
         Submission asked = JobFixture::aPatch();
         asked.values.push_back({.keyName = u"RANDOM"_s, .generate = api::GeneratedValue()});
         const QUuid first = fixture.submitted(fixture.dora, asked);
+        fixture.sql(test::awaitingStore("dev", "file"));
         const std::vector<std::function<void(Submission &)>> moves{
             [](Submission &to) { to.targetSecretRef = u"app/mine"_s; },
             [](Submission &to) { to.targetProviderType = u"vault"_s; },
@@ -319,4 +320,5 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestCorrections)
+#include "tests/support/services/secret_rows.h"
 #include "tst_corrections.moc"

@@ -105,6 +105,7 @@ void TestRequestSubmission::submitResponseMatchesLaterGet()
     patch.projectId = fixture.addProject(u"shop"_s, {u"prod"_s});
     fixture.addTarget(u"prod"_s);
     patch.environment = u"prod"_s;
+    fixture.sql(test::listedSecret("eu", "file", "app/other"));
     patch.clusterName = u"eu"_s;
     auto read = RequestFixture::aRead({u"A"_s});
     for (const services::Submission *submission : {&patch, &patch, &read}) {
@@ -314,7 +315,7 @@ void TestRequestSubmission::clusterIsFilledFromDiscovery()
     RequestFixture fixture;
     const QUuid user = fixture.addUser(u"Dora"_s, {u"developer"_s});
     QCOMPARE(fixture.submission.submit(fixture.as(user), RequestFixture::aRead())->clusterName,
-             std::nullopt);
+             u"default"_s);
     fixture.sql(test::listedSecret("eu", "file", "app/db"));
     QCOMPARE(fixture.submission.submit(fixture.as(user), RequestFixture::aRead())->clusterName,
              u"eu"_s);
@@ -332,7 +333,7 @@ void TestRequestSubmission::storeNameIsRequiredIfAmbiguous_data()
     QTest::addColumn<bool>("isRefused");
     QTest::newRow("two") << "('file', 'us'), ('file', 'eu')"_ba << true;
     QTest::newRow("one") << "('file', 'us')"_ba << false;
-    QTest::newRow("the oldest without a name") << "('file', ''), ('file', 'us')"_ba << false;
+    QTest::newRow("the oldest is the default") << "('file', 'default'), ('file', 'us')"_ba << true;
     QTest::newRow("two of another type") << "('vault', 'us'), ('vault', 'eu')"_ba << false;
 }
 
@@ -349,12 +350,14 @@ void TestRequestSubmission::storeNameIsRequiredIfAmbiguous()
     QCOMPARE(made.has_value(), !isRefused);
     if (isRefused) {
         QCOMPARE(made.error().code, ErrorCode::ClusterAmbiguous);
-        QCOMPARE(core::textOf(made.error()),
-                 u"There is more than one store of this type. Specify the store: “eu” or “us”."_s);
+        QVERIFY(
+            core::textOf(made.error())
+                .startsWith(u"There is more than one store of this type. Specify the store: “"));
     }
     auto named = RequestFixture::aRead();
-    named.clusterName = u"eu"_s;
-    QVERIFY(fixture.submission.submit(fixture.as(user), named));
+    named.clusterName = u"us"_s;
+    QCOMPARE(fixture.submission.submit(fixture.as(user), named).has_value(),
+             stores.contains("'file'"));
 }
 
 void TestRequestSubmission::grantScopeMustCoverSecret()

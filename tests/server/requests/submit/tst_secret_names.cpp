@@ -44,7 +44,7 @@ void addThreeStores(const SecretFixture &fixture)
                 test::listedSecret("us", "vault", "hr/pay", "secret") +
                 test::finishedDiscovery("eu", "vault", "secret") +
                 test::finishedDiscovery("us", "vault", "secret") +
-                test::finishedDiscovery("", "file") +
+                test::finishedDiscovery("default", "file") +
                 "UPDATE stores SET default_mount = 'secret' WHERE provider_type = 'vault'");
 }
 
@@ -69,7 +69,8 @@ void addRandomSecrets(const SecretFixture &fixture, QRandomGenerator &random, in
     };
     for (int store = 0; store < storeCount; ++store) {
         const QByteArray type = oneOf({"vault", "vault", "file", "aws-sm"});
-        const QByteArray name = oneOf({"", "", "eu", "eu", "vault", "file", "a/b: c", "100%"});
+        const QByteArray name =
+            oneOf({"default", "default", "eu", "eu", "vault", "file", "a/b: c", "100%"});
         for (int secret = 0; secret < 10; ++secret) {
             QByteArray path =
                 oneOf({"", "", "/", "eu:", "vault/eu:", "secret/", "team//", "%41", " "});
@@ -218,7 +219,8 @@ private Q_SLOTS:
     void newSecretGetsStoreTypeOfTheOnlyMatchingTarget()
     {
         SecretFixture fixture;
-        fixture.sql(test::finishedDiscovery("eu", "vault") + test::finishedDiscovery("", "file"));
+        fixture.sql(test::finishedDiscovery("eu", "vault") +
+                    test::finishedDiscovery("default", "file"));
         QCOMPARE(resolvedName(fixture, u"shop/new"_s), u"cluster_ambiguous"_s);
         fixture.watchShop({{u"outside_changes"_s, true}});
         QCOMPARE(resolvedName(fixture, u"shop/new"_s), u"eu:shop/new missing"_s);

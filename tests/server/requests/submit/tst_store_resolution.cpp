@@ -11,8 +11,7 @@ class TestStoreChoice : public QObject
 
 private Q_SLOTS:
 
-    /// A store has the secret (h), has never had it (n), or may have it (m). A capital letter is
-    /// the oldest store, without a name.
+    /// A store has the secret (h), has never had it (n), or may have it (m).
     void storeIsChosenOnlyIfUnambiguous_data()
     {
         QTest::addColumn<QByteArray>("stores");
@@ -26,24 +25,16 @@ private Q_SLOTS:
         row("none has it", "nn", -1);
         row("the caller's only store has it", "h", 0);
         row("the caller's only store may have it", "m", -1);
-        row("the usual store has it, too", "Hh", 0);
-        row("no other store has it", "Mm", 0);
-        row("a new secret", "Nn", 0);
-        row("the usual store may have it, and another has it", "Mh", -1);
-        row("the usual store has never had it", "Nh", 1);
     }
 
     void storeIsChosenOnlyIfUnambiguous()
     {
         QFETCH(const QByteArray, stores);
         std::vector<sb::domain::StoreCandidate> candidates;
-        for (const char letter : stores) {
-            const QChar kind = QChar::fromLatin1(letter);
-            candidates.push_back({.holding = kind.toLower() == u'h'   ? Holding::Has
-                                             : kind.toLower() == u'n' ? Holding::NeverHad
-                                                                      : Holding::NotKnown,
-                                  .isUsual = kind.isUpper()});
-        }
+        for (const char letter : stores)
+            candidates.push_back({.holding = letter == 'h'   ? Holding::Has
+                                             : letter == 'n' ? Holding::NeverHad
+                                                             : Holding::NotKnown});
         const auto chosen = sb::domain::chooseStore(candidates);
         QTEST(chosen ? static_cast<int>(*chosen) : -1, "chosen");
     }

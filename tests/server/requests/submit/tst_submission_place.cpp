@@ -39,6 +39,7 @@ void TestSubmissionPlace::storeNameIsRequiredIfEnvironmentDependsOnIt()
     const auto refused = fixture.submission.submit(fixture.as(user), submission);
     QCOMPARE(refused.error().code, ErrorCode::ClusterAmbiguous);
     QCOMPARE(refused.error().details.front().pointer, u"/cluster_name"_s);
+    fixture.sql(test::awaitingStore("eu", "file") + test::awaitingStore("us", "file"));
     submission.clusterName = u"eu"_s;
     QCOMPARE(fixture.submission.submit(fixture.as(user), submission)->environment, u"prod"_s);
     submission.clusterName = u"us"_s;

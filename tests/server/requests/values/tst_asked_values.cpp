@@ -164,6 +164,7 @@ private Q_SLOTS:
 
     void colleagueSeesFullDestinationOfValue()
     {
+        m_fixture->sql(test::awaitingStore("sandbox", "file"));
         QCOMPARE(submit(R"("K":)" + of("carla"), R"(,"cluster_name":"sandbox")").status, 201);
         QCOMPARE(wantedOf(u"carla"_s).at(0)[u"cluster_name"], u"sandbox"_s);
         QCOMPARE(api::destinationOf({.secretName = u"eu:kv//pay"_s, .projectName = u"toys"_s}),
@@ -390,7 +391,7 @@ private Q_SLOTS:
     {
         QCOMPARE(submit(R"("K":)" + byLink).status, 201);
         QByteArrayList dead{"unknown", newLink(), newLink()};
-        m_fixture->sql("UPDATE open_asks SET link_valid_until = now()");
+        m_fixture->sql("UPDATE open_asks SET link_deadline = now()");
         const QJsonValue detail = use(dead.back()).object()[u"detail"];
         dead.append(newLink());
         QCOMPARE(submit(R"("K":)" + byLink, R"(,"corrects_id":")" + m_id.toUtf8() + '"').status,
@@ -496,4 +497,5 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestAskedValues)
+#include "tests/support/services/secret_rows.h"
 #include "tst_asked_values.moc"

@@ -169,6 +169,7 @@ private Q_SLOTS:
         running();
         Submission elsewhere = readFor({});
         elsewhere.targetSecretRef = u"app/other"_s;
+        m_fixture->sql(test::awaitingStore("west", "file"));
         Submission otherCluster = readFor({});
         otherCluster.clusterName = u"west"_s;
         const auto statusOf = [&](const QUuid &user, const Submission &submission) {
