@@ -18,7 +18,6 @@ struct LinkedAgent
     /// The `stores` that the agent last reported. Unset if it has never sent any.
     std::optional<QJsonArray> stores = {};
 };
-};
 
 /// A store that an agent serves now.
 struct ServedStore

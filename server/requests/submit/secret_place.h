@@ -32,7 +32,6 @@ struct SecretPlace
     /// isn't in use yet, and doesn't keep anyone from previewing the place's rules.
     std::optional<core::Error> storeRefusal = {};
 };
-};
 
 /// How a request identifies its secret.
 struct NamedSecret

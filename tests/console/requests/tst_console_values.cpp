@@ -9,6 +9,7 @@
 #include "tests/console/support/sample_sets.h"
 #include "tests/console/support/settle.h"
 #include "tests/support/sample_certificates.h"
+#include "tests/support/services/secret_rows.h"
 
 #include <QJsonDocument>
 #include <QListWidget>
@@ -349,5 +350,4 @@ private Q_SLOTS:
 };
 
 QTEST_MAIN(TestConsoleValues)
-#include "tests/support/services/secret_rows.h"
 #include "tst_console_values.moc"

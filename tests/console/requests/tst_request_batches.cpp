@@ -6,6 +6,7 @@
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/proxied_fixture.h"
 #include "tests/support/broker/executed_change.h"
+#include "tests/support/services/secret_rows.h"
 
 #include <algorithm>
 
@@ -479,5 +480,4 @@ private Q_SLOTS:
 };
 
 QTEST_MAIN(TestRequestBatches)
-#include "tests/support/services/secret_rows.h"
 #include "tst_request_batches.moc"

@@ -2,6 +2,7 @@
 #include "server/agents/job_repository.h"
 #include "tests/support/services/published_rule.h"
 #include "tests/support/services/request_fixture.h"
+#include "tests/support/services/secret_rows.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -384,5 +385,4 @@ void TestRequestDecision::sqlAndCppAgreeOnEligibleVoters()
 }
 
 QTEST_GUILESS_MAIN(TestRequestDecision)
-#include "tests/support/services/secret_rows.h"
 #include "tst_request_decision.moc"

@@ -5,6 +5,7 @@
 #include "shared/core/clock.h"
 #include "tests/support/services/job_fixture.h"
 #include "tests/support/services/race.h"
+#include "tests/support/services/secret_rows.h"
 
 #include <atomic>
 
@@ -320,5 +321,4 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestCorrections)
-#include "tests/support/services/secret_rows.h"
 #include "tst_corrections.moc"

@@ -1,6 +1,7 @@
 // Values that a colleague or somebody with a link enters, over HTTP.
 #include "server/requests/values/value_supply.h"
 #include "tests/support/broker/notified_workflows.h"
+#include "tests/support/services/secret_rows.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -497,5 +498,4 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestAskedValues)
-#include "tests/support/services/secret_rows.h"
 #include "tst_asked_values.moc"
