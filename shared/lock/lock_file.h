@@ -14,8 +14,8 @@ namespace sb::lock {
 
 struct Place
 {
-    /// Here, `effectiveRef` is a prefix of secret names. An unset `clusterName` means the unnamed
-    /// store.
+    /// Here, `effectiveRef` is a prefix of secret names. An unset `clusterName` means that the
+    /// agent has no name for the store.
     api::Location where = {};
     /// The job types that need no signed order: `patch`, `read` or both. Empty for a locked place.
     QStringList unsignedJobs = {};

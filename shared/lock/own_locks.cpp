@@ -71,25 +71,38 @@ bool mayMean(const api::Location &typed, const api::Location &where)
             hasMountInFront);
 }
 
-/// Returns `typed` with the store name that the lock file has for `where`, if `typed` names no
-/// store. The same goes for the store `default`, which has no name in a lock file.
-api::Location withStoreOf(const api::Location &where, api::Location typed)
+/// True if the location's store is `default`, even if it's spelled slightly differently. That name
+/// says nothing about the store's name in a lock file: the agent may have none for it, or the store
+/// may have been renamed.
+bool namesDefaultStore(const api::Location &typed)
 {
-    if (!typed.clusterName || (!where.clusterName && api::isDefaultStore(*typed.clusterName)))
-        typed.clusterName = where.clusterName;
-    return typed;
+    return typed.clusterName &&
+           api::isDefaultStore(looseName(*typed.clusterName + u'/').chopped(1));
 }
 
 /// True if any of the readings could be in the place. A lock file uses the agent's name for a
-/// store. If the agent's store is unnamed, the server may print any name for it, so we ignore the
-/// store in that case.
+/// store. If the agent has none, the server may print any name for it, so we ignore the store in
+/// that case.
 bool mayNamePlace(const std::vector<api::Location> &readings, const api::Location &where)
 {
     return std::ranges::any_of(readings, [&](api::Location reading) {
-        if (!where.clusterName)
+        if (!where.clusterName || namesDefaultStore(reading))
             reading.clusterName.reset();
         return mayMean(reading, where);
     });
+}
+
+/// Keeps only the matches in the store that the user specified, if there are any. Otherwise,
+/// prefers those in a store without a name, because there is no other way to refer to them.
+void keepClosestStore(std::vector<LockedSecret> &found, const std::optional<QString> &typed)
+{
+    for (const std::optional<QString> &store : {typed, std::optional<QString>()}) {
+        const auto isElsewhere = [&](const LockedSecret &each) {
+            return each.secret.clusterName != store;
+        };
+        if (!std::ranges::all_of(found, isElsewhere))
+            std::erase_if(found, isElsewhere);
+    }
 }
 
 bool isNameOf(const QString &name, const api::Location &secret)
@@ -278,11 +291,14 @@ Result<std::optional<LockedSecret>> findLock(const OwnLocks &locks,
                                              const api::AccessRequest &wanted)
 {
     const api::Location typed = typedLocationOf(wanted);
+    const bool isDefault = namesDefaultStore(typed);
     std::vector<LockedSecret> found;
     QStringList names;
     for (const LockFile &file : locks) {
         for (const Place &place : file.places) {
-            api::Location secret = withStoreOf(place.where, typed);
+            api::Location secret = typed;
+            if (!typed.clusterName || isDefault)
+                secret.clusterName = place.where.clusterName;
             if (!place.isLocked() || !mayMean(secret, place.where))
                 continue;
             secret.kvMount = typed.kvMount ? typed.kvMount : place.where.kvMount;
@@ -299,20 +315,18 @@ Result<std::optional<LockedSecret>> findLock(const OwnLocks &locks,
             u"store and mount separately."_s.arg(core::quoted(typed.effectiveRef)));
     if (names.isEmpty())
         return std::optional<LockedSecret>();
-    const auto hasStore = [](const LockedSecret &each) {
-        return each.secret.clusterName.has_value();
+    keepClosestStore(found, typed.clusterName);
+    const auto isInOtherStore = [&](const LockedSecret &each) {
+        return each.secret.clusterName && each.secret.clusterName != typed.clusterName;
     };
-    // The user chose the unnamed store, so we must not create an order for a named one.
-    if (wanted.unnamedStore.value_or(false) && !found.empty() &&
-        std::ranges::all_of(found, hasStore))
+    // The user chose the default store, so we must not create an order for another one.
+    if ((isDefault || wanted.unnamedStore.value_or(false)) &&
+        std::ranges::any_of(found, isInOtherStore))
         return failure(
             ErrorCode::InvalidTarget,
-            u"This request is for the unnamed store, but its path is locked in %1. If that is the "
-            u"store you mean, specify it. Otherwise, an administrator must name your store with "
-            u"“sbctl store rename”."_s.arg(core::alternatives(names)));
-    // Prefer the unnamed store, because omitting the store is the only way to refer to it.
-    if (!std::ranges::all_of(found, hasStore))
-        std::erase_if(found, hasStore);
+            u"This request is for the default store, but its path is locked in %1. If that is the "
+            u"store you mean, specify it. Otherwise, an administrator must give your store another "
+            u"name with “sbctl store rename”."_s.arg(core::alternatives(names)));
     if (found.size() == 1)
         return std::optional(std::move(found.front()));
     return failure(

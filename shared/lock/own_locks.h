@@ -51,9 +51,9 @@ struct LockedSecret
 };
 
 /// Finds the lock for a draft or request, based on its provider, configuration, store and name. An
-/// omitted store or mount matches any. Returns nullopt if the secret isn't locked. Fails if several
-/// places match, or if the name is a different spelling of a locked one. After a failure, the
-/// caller must not send any value.
+/// omitted store or mount matches any, and so does the store `default`. Returns nullopt if the
+/// secret isn't locked. Fails if several places match, or if the name is a different spelling of a
+/// locked one. After a failure, the caller must not send any value.
 [[nodiscard]] core::Result<std::optional<LockedSecret>> findLock(const OwnLocks &locks,
                                                                  const api::AccessRequest &wanted);
 [[nodiscard]] core::Result<std::optional<LockedSecret>> findLockAt(const OwnLocks &locks,

@@ -203,6 +203,10 @@ private Q_SLOTS:
         QCOMPARE(find(vault, u"prod/db"_s, {{u"kvMount"_s, u"kv/"_s}}), u"refused"_s);
         QCOMPARE(find(vault, u"prod/db"_s, {}, u"EU"_s), u"refused"_s);
         QCOMPARE(find(vault, u"prod/db"_s, {}, u"us"_s), u"open"_s);
+        // This may be a former name of the locked store.
+        QCOMPARE(find(vault, u"prod/db"_s, {}, u"default"_s), u"refused"_s);
+        QVERIFY(lock::mayNameLockedSecret(locks, u"default:prod/db"_s));
+        QCOMPARE(find(vault, u"dev/db"_s, {}, u"default"_s), u"open"_s);
         QVERIFY(!lock::findLock(
             locks,
             {.targetProviderType = vault, .targetSecretRef = u"prod/db"_s, .unnamedStore = true}));
@@ -213,7 +217,10 @@ private Q_SLOTS:
         locks.push_back(read(usualFile().replace("cluster_name: eu,", "")).value());
         QCOMPARE(find(vault, u"prod/db"_s), u"vault kv/prod/db"_s);
         // The server calls this store `default`, but its orders have no store.
-        QCOMPARE(find(vault, u"prod/db"_s, {}, u"default"_s), u"vault kv/prod/db"_s);
+        for (const QString &store : {u"default"_s, u"default-2"_s, u"Default"_s, u" default/"_s})
+            QCOMPARE(find(vault, u"prod/db"_s, {}, store), u"vault kv/prod/db"_s);
+        locks.push_back(read(usualFile().replace("name: eu", "name: default")).value());
+        QCOMPARE(find(vault, u"prod/db"_s, {}, u"default"_s), u"vault default kv/prod/db"_s);
     }
 
     void serverCannotResolveLockedNameToAnotherSecret()
