@@ -187,6 +187,7 @@ Submission signedSubmissionFrom(const http::Request &request)
                 reader.fault(node.pointer(), u"must be a base64-encoded string"_s);
         }
     }
+    sent.clusterName = reader.text(u"cluster_name");
     sent.correctsId = reader.uuid(u"corrects_id");
     sent.undoesId = reader.uuid(u"undoes_id");
     sent.dueAt = reader.time(u"due_at");

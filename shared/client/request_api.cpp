@@ -218,7 +218,8 @@ ApiCall signedCall(const SignedDraft &draft, const KeyText &key)
         json.base64(value.key(), *value);
     json.endObject();
     const RequestDraft &rest = draft.rest;
-    json.fieldIfPresent(u"project_id", rest.project)
+    json.fieldIfPresent(u"cluster_name", rest.clusterName.value_or(QString()))
+        .fieldIfPresent(u"project_id", rest.project)
         .fieldIfPresent(u"environment", rest.environment.value_or(QString()));
     if (rest.dueAt)
         json.field(u"due_at", *rest.dueAt, codec::TimeFormat::Tn);

@@ -96,8 +96,8 @@ struct SignedDraft
     QString order = {};
     QString signature = {};
     QMap<QString, QByteArray> sealedValues = {};
-    /// Only the project, environment, due date, and the IDs of the corrected and undone requests
-    /// are sent.
+    /// Only the store, project, environment, due date, and the IDs of the corrected and undone
+    /// requests are sent.
     RequestDraft rest = {};
 };
 

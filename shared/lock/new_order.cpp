@@ -156,6 +156,8 @@ Result<NewOrder> makeOrder(const LockedSecret &locked, const SshKey &ownKey,
     if (!keys)
         return failure(keys);
     client::SignedDraft body{.order = QString::fromUtf8(toText(order)), .rest = draft};
+    if (draft.clusterName == order.secret.clusterName)
+        body.rest.clusterName.reset();
     for (const QString &key : std::as_const(order.set)) {
         const auto value = std::ranges::find(*options.values, key, &client::PatchValue::keyName);
         body.sealedValues.insert(key, sealValue(keys->up, key, value->value));

@@ -1,7 +1,9 @@
 #include "server/requests/submit/signed_submission.h"
 
+#include "server/agents/store_link_repository.h"
 #include "server/locks/reported_locks.h"
 #include "shared/core/clock.h"
+#include "shared/core/wording.h"
 #include "shared/lock/order_keys.h"
 #include "shared/lock/order_request.h"
 
@@ -53,6 +55,24 @@ Result<void> checkOrderTime(const lock::Order &order, core::Timestamp now)
                    orderPointer);
 }
 
+/// Rejects an order for another store than the one that the requester chose. A client can't tell
+/// which store a lock file means if the file has no name for it.
+Result<void> checkOrderStore(Transaction &tx, const QUuid &agentId, const api::Location &ordered,
+                             const QString &chosen)
+{
+    const auto served = storage::store_links::listServed(tx, agentId, ordered.providerType);
+    const auto store = std::ranges::find(served, ordered.clusterName.value_or(QString()),
+                                         &storage::ServedStore::reportedName);
+    if (store == served.end() ||
+        storage::store_links::findHolder(tx, ordered.providerType, chosen) == store->storeId)
+        return {};
+    return failure(ErrorCode::InvalidTarget,
+                   u"Your lock file covers this path in the store %1, but you chose %2. Specify "
+                   u"%1, or ask an administrator to rename the other store."_s.arg(
+                       core::quoted(store->name), core::quoted(chosen)),
+                   u"/cluster_name"_s);
+}
+
 } // namespace
 
 Result<domain::AccessRequest> SignedSubmission::submit(const domain::CallContext &call,
@@ -71,6 +91,13 @@ Result<domain::AccessRequest> SignedSubmission::submit(const domain::CallContext
     });
     if (!target)
         return failure(target);
+    if (const QString chosen = sent.clusterName.value_or(QString()); !chosen.isEmpty()) {
+        const auto same = m_unitOfWork.read(call, [&](Transaction &tx) {
+            return checkOrderStore(tx, target->agentId, order->secret, chosen);
+        });
+        if (!same)
+            return failure(same);
+    }
     auto values = valuesOfOrder(*order, std::move(sent.values));
     if (!values)
         return failure(values);

@@ -184,6 +184,17 @@ private Q_SLOTS:
         QCOMPARE(broker.submit(test::orderBy(carl)).status, 201);
     }
 
+    void orderIsRejectedIfRequesterChoseAnotherStore()
+    {
+        LockedBroker broker;
+        broker.start(R"({"cluster":"default-2"})", '{' + ofVault + '}');
+        const auto submitFor = [&](const QString &store) {
+            return broker.submit(test::orderBy(carl), {{u"cluster_name"_s, store}});
+        };
+        QCOMPARE(submitFor(u"default-2"_s).error(), u"invalid_target"_s);
+        QCOMPARE(submitFor(u"default"_s).status, 201);
+    }
+
     void aLockedSecretCannotBeDeleted()
     {
         LockedBroker broker;
