@@ -163,10 +163,13 @@ void checkHasLock(const api::RequestPreview &preview, const RequestDraft &draft)
 {
     if (const auto text = api::findWarning(preview, u"not_in_lock"); text && !lockOf(draft))
         stop(terminalSafe(*text) + u" (not_in_lock)"_s, exit_codes::forbidden);
-    if (preview.isLocked && !lockOf(draft))
-        stop(u"The server reports that this secret is locked. Get the lock file from the agent's "
-             u"operator, then run: sbctl lock add FILE"_s,
-             exit_codes::refused);
+    if (!preview.isLocked || lockOf(draft))
+        return;
+    if (const auto text = api::findWarning(preview, u"invalid_target"))
+        stop(terminalSafe(*text) + u" (invalid_target)"_s, exit_codes::refused);
+    stop(u"The server reports that this secret is locked. Get the lock file from the agent's "
+         u"operator, then run: sbctl lock add FILE"_s,
+         exit_codes::refused);
 }
 
 ApiResult<AccessRequest> sendRequest(Session &session, const RequestDraft &draft,

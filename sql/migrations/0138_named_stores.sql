@@ -261,6 +261,25 @@ CREATE OR REPLACE FUNCTION sb_store_locks(store uuid, provider text, wanted text
       AND (a.id = ANY (among)) IS NOT FALSE;
 END $$;
 
+CREATE FUNCTION sb_store_name_in_lock(request access_requests) RETURNS text
+    LANGUAGE plpgsql STABLE
+    AS $$ DECLARE
+    locking uuid[] := ARRAY(SELECT agent_id FROM current_locks);
+    own_name text;
+BEGIN
+    IF cardinality(locking) = 0 THEN
+        RETURN request.cluster_name;
+    END IF;
+    SELECT place ->> 'cluster_name' INTO own_name
+    FROM sb_store_locks(request.store_id, request.target_provider_type, request.cluster_name, locking) l,
+         jsonb_array_elements(sb_places_at(l.places, coalesce(request.kv_mount, l.default_mount), request.effective_ref)) AS place
+    WHERE NOT jsonb_exists(place, 'unsigned') LIMIT 1;
+    RETURN CASE WHEN FOUND THEN own_name ELSE request.cluster_name END;
+END $$;
+COMMENT ON FUNCTION sb_store_name_in_lock IS
+$$The lock file's name for the request's store if the secret is locked, which is NULL if the file has none. Otherwise, the request's
+`cluster_name`. Clients only recognize a locked secret by the name in their lock file, and would send its value unsealed.$$;
+
 CREATE OR REPLACE FUNCTION sb_naming_stores(wanted uuid[]) RETURNS json
     LANGUAGE plpgsql STABLE
     SET plan_cache_mode TO 'force_generic_plan'
@@ -402,6 +421,11 @@ FROM moved r WHERE j.id = r.job_id;
 
 INSERT INTO audit_events (actor, action, resource, status, correlation_id, metadata)
 SELECT 'system', 'request.place', 'request:' || id, 'success', id, jsonb_build_object('store_id', store_id) FROM placed;
+
+-- A request may be older than the lock on its secret. Clients must still recognize that lock when someone corrects the request.
+UPDATE access_requests r SET cluster_name = sb_store_name_in_lock(r)
+WHERE r.status IN ('pending', 'approved') AND r.order_text = '' AND r.store_id IS NOT NULL
+  AND r.cluster_name IS DISTINCT FROM sb_store_name_in_lock(r);
 
 -- 6. Fail the open requests that still have no store. Then stop the rest of each set of changes that has partly ended, which a 0.9.0
 -- server could also cause. As in the server, a request can't be stopped once an agent has used its values: that agent finishes it, or

@@ -201,7 +201,7 @@ class Life(LockedTest):
         first = site.request("patch file dev/confirmed --generate A")
         run = site.at_terminal("developer", f"request correct {first['id']} --key A",
                                ("Continue without a lock?", "y\n"), ("Value for A:", "new\n"), ("again:", "new\n"))
-        self.check(run, 0, "Not locked: file dev/confirmed. The server can see its values.")
+        self.check(run, 0, "Not locked: file default dev/confirmed. The server can see its values.")
         self.assertEqual(run.out.count("Not locked"), 1)
 
     def test_sbctl_notes_that_random_values_for_several_secrets_differ(self):
@@ -257,7 +257,7 @@ class Keys(LockedTest):
 
     def test_the_audit_event_of_a_refusal_names_the_secret(self):
         self.check(site.attempt("admin", "request read file prod/audited --justification no"), 1, "This secret is locked")
-        self.assertIn("file prod/audited", site.sbctl("admin", "audit", "-o", "json"))
+        self.assertIn("file default prod/audited", site.sbctl("admin", "audit", "-o", "json"))
 
     def test_an_outdated_lock_file_fails_approval_with_update_hint(self):
         variables = {"SB_SIGNING_KEY": f"{site.folder}/laptop"}
@@ -458,6 +458,9 @@ class DishonestServer(LockedTest):
         site.proxy.lies["/wanted-values"] = lambda _: [wanted]
         line = f"value enter {self.open['id']} --stdin"
         self.check(site.attempt("approver", line, CANARY), 1, "not supported for locked secrets")
+        for store in ("default", "Default", "default-2"):
+            wanted["cluster_name"] = store
+            self.check(site.attempt("approver", line, CANARY), 1, "not supported for locked secrets")
         wanted["cluster_name"] = "other"
         for more in ("", " --secret prod/db"):
             self.check(site.attempt("approver", line + more, CANARY), 1, "Not locked: file other prod/db.")

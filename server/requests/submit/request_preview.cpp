@@ -111,6 +111,16 @@ void warnOfLocks(const SecretPlace &found, api::RequestType type, api::RequestPr
         warnOfRefusal(u"not_in_lock"_s, allowed.error().message, preview);
 }
 
+/// Returns the preview of a request that would be refused, and may be for a locked secret. It must
+/// not be an error, because clients then go on to submit the values unsealed.
+api::RequestPreview previewOfLockedSecret(const core::Error &refusal)
+{
+    api::RequestPreview preview;
+    preview.isLocked = true;
+    warnOfRefusal(u"invalid_target"_s, core::textOf(refusal), preview);
+    return preview;
+}
+
 void addRules(Transaction &tx, const domain::ScopeTarget &place, api::RequestType type,
               api::RequestPreview &preview)
 {
@@ -203,14 +213,17 @@ Result<api::RequestPreview> previewRequest(const UnitOfWork &unitOfWork,
 
     using Preview = MaybeAudited<api::RequestPreview>;
     return unitOfWork.write(call, [&](Transaction &tx) -> Result<Preview> {
-        const auto found =
-            findPlace(tx, secretOfDraft(*sent, draft), [&](const domain::ScopeTarget &place) {
-                return domain::mayListSecret(call.actor, place);
-            });
+        const auto mayList = [&](const domain::ScopeTarget &place) {
+            return domain::mayListSecret(call.actor, place);
+        };
+        const auto found = findPlace(tx, secretOfDraft(*sent, draft), mayList);
         if (!found && found.error().code == ErrorCode::MissingPermission)
             return failure(
                 ErrorCode::MissingPermission,
                 u"You need the permission secret.list to see the keys of this secret."_s);
+        const auto refusal = found ? found->storeRefusal : std::optional(found.error());
+        if (refusal && sent->clusterName && mayBeLockedSecret(tx, *sent, mayList))
+            return Preview{.value = previewOfLockedSecret(*refusal)};
         if (!found)
             return failure(found);
         Preview preview;

@@ -229,7 +229,7 @@ Result<Given> givenFor(storage::Transaction &tx, const NamedSecret &named)
 Result<ScopeTarget> barePlace(const NamedSecret &named, const Given &given,
                               const SecretContext &context, const Coverage &isCovered)
 {
-    if (given.isLost)
+    if (given.isLost && !given.storeId)
         return failure(
             ErrorCode::ClusterAmbiguous,
             u"The earlier request cannot be undone or repeated because it did not specify a store, "
@@ -400,6 +400,22 @@ Result<SecretPlace> findPlace(storage::Transaction &tx, const NamedSecret &named
     found.storeRefusal = storeRefusalAt(tx, named, found.place, context, isCovered);
     addRow(found, context);
     return found;
+}
+
+bool mayBeLockedSecret(storage::Transaction &tx, const Location &sent,
+                       const std::function<bool(const ScopeTarget &)> &isCovered)
+{
+    SecretContext context = storage::findSecretContext(tx, sent, std::nullopt, std::nullopt);
+    if (context.resolvedStore)
+        context.stores = {*context.resolvedStore};
+    const auto locksIt = [&](const StoreFacts *store) {
+        return (context.resolvedStore || store->names.contains(QString())) &&
+               domain::lockingAgentOf(
+                   storage::locks::listAt(tx, store->id, placeIn(*store, sent).location))
+                   .has_value();
+    };
+    return context.hasLocks &&
+           std::ranges::any_of(coveredStores(sent, context, isCovered), locksIt);
 }
 
 QUuid secretAt(storage::Transaction &tx, const SecretPlace &found)

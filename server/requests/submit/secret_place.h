@@ -67,6 +67,12 @@ struct NamedSecret
 findPlace(storage::Transaction &tx, const NamedSecret &named,
           const std::function<bool(const domain::ScopeTarget &)> &isCovered);
 
+/// Returns true if the secret is locked in the store that `sent` names or, if there is no such
+/// store, in the store `default`. Ignores stores where `isCovered` is false for the secret.
+[[nodiscard]] bool
+mayBeLockedSecret(storage::Transaction &tx, const domain::Location &sent,
+                  const std::function<bool(const domain::ScopeTarget &)> &isCovered);
+
 /// A path's place in one store, whether or not a secret exists there.
 struct PlaceInStore
 {

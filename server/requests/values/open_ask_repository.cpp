@@ -21,7 +21,7 @@ const QString takesValues = uR"(
 const QString selectWanted = uR"(
     SELECT a.request_id, a.key_name, coalesce(nullif(u.display_name, ''), u.email) AS requester_name, u.email AS requester_email,
            (SELECT asked ->> 'note' FROM jsonb_array_elements(r.asked_values) AS asked WHERE asked ->> 'key_name' = a.key_name) AS note,
-           r.target_provider_type AS provider_type, r.cluster_name, r.kv_mount, r.effective_ref, r.store_id, r.environment,
+           r.target_provider_type AS provider_type, sb_store_name_in_lock(r) AS cluster_name, r.kv_mount, r.effective_ref, r.store_id, r.environment,
            (SELECT p.name FROM projects p WHERE p.id = r.project_id) AS project_name,
            nullif(sb_requester_has_access(r, ARRAY[a.key_name]), false) AS requester_has_access,
            least(r.expires_at, a.link_deadline) AS expires_at, r.created_at

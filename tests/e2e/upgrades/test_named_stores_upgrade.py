@@ -118,6 +118,14 @@ class LastUnnamedStores(UpgradeTest):
         self.migrate_and_compare()
         self.assertEqual((self.sql(running), self.sql(served)), claims)
 
+    def test_request_for_locked_secret_keeps_the_lock_files_name_for_its_store(self):
+        self.sql("""UPDATE agents SET abilities = '["orders"]' WHERE name = 'file';
+                    INSERT INTO agent_locks SELECT id, '{"places": [{"provider_type": "file"}]}' FROM agents WHERE name = 'file'""")
+        self.migrate_and_compare()
+        self.assertEqual(self.sql("""SELECT DISTINCT target_provider_type, cluster_name FROM access_requests
+                                     WHERE status IN ('pending', 'approved') AND target_provider_type IN ('file', 'vault') ORDER BY 1""").split(),
+                         ["file|", "vault|default"])
+
     def test_additional_name_in_scope_becomes_alias(self):
         self.sql("""UPDATE agents SET scope_clusters = '{eu,eu-old,prod}' WHERE name = 'aws-sm';
                     UPDATE store_agents SET takes_scope = true""")

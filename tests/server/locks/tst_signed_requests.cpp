@@ -195,6 +195,48 @@ private Q_SLOTS:
         QCOMPARE(submitFor(u"default"_s).status, 201);
     }
 
+    void previewReportsLockEvenIfRequestWouldBeRefused()
+    {
+        LockedBroker broker;
+        const auto preview = [&](const QString &store, const QString &ref) {
+            return broker.post(u"/api/v1/requests/preview"_s, carl,
+                               jsonOf({{u"type"_s, u"patch"_s},
+                                       {u"target_provider_type"_s, u"vault"_s},
+                                       {u"target_secret_ref"_s, ref},
+                                       {u"cluster_name"_s, store}}));
+        };
+        const Reply mistyped = preview(u"defualt"_s, u"prod/db"_s);
+        QVERIFY(mistyped.object().value(u"is_locked").toBool());
+        QVERIFY(mistyped.body.contains("Unknown store"));
+        QVERIFY(!preview(u"defualt"_s, u"dev/db"_s).object().value(u"is_locked").toBool());
+
+        broker.sql(R"(INSERT INTO policy_rules (name, selector, workflow_id)
+                      SELECT 'eu', '{"cluster_name":"eu"}', id FROM workflow_definitions WHERE is_default)");
+        QVERIFY(preview(u"default"_s, u"prod/db"_s).object().value(u"is_locked").toBool());
+        QCOMPARE(preview(u"default"_s, u"dev/db"_s).error(), u"cluster_ambiguous"_s);
+    }
+
+    void askedValueUsesLockFilesStoreNameOnceSecretIsLocked()
+    {
+        LockedBroker broker;
+        const QJsonObject file = test::lockFor({carl, ana});
+        QCOMPARE(broker.report(withUnsigned(file, u"dev/"_s, u"patch"_s)).status, 204);
+        broker.tokenOf(ana);
+        const QJsonObject asked{{u"ask"_s, QJsonObject{{u"email"_s, u"approver@example.org"_s}}}};
+        const QJsonObject request{{u"target_provider_type"_s, u"vault"_s},
+                                  {u"target_secret_ref"_s, u"dev/db"_s},
+                                  {u"justification"_s, u"j"_s},
+                                  {u"key_values"_s, QJsonObject{{u"K"_s, asked}}}};
+        QCOMPARE(broker.post(u"/api/v1/requests"_s, carl, jsonOf(request)).status, 201);
+        const auto wanted = [&] { return broker.get(u"/api/v1/wanted-values"_s, ana).body; };
+        QVERIFY(wanted().contains(R"("cluster_name":"default")"));
+
+        const QByteArray moved = jsonOf(file).replace("prod/", "dev/");
+        QCOMPARE(broker.report(QJsonDocument::fromJson(moved).object()).status, 204);
+        QVERIFY(wanted().contains("dev/db"));
+        QVERIFY(!wanted().contains("cluster_name"));
+    }
+
     void aLockedSecretCannotBeDeleted()
     {
         LockedBroker broker;
