@@ -11,10 +11,10 @@ import unittest
 from concurrent.futures import ThreadPoolExecutor
 
 from harness import DEADLINE_SECONDS, PASSWORD, call, home, sbctl, wait_for
-from released.builds import LAST_RELEASE, programs_of
+from released.builds import LAST_RELEASE, programs_of, skip_without
 from released_server import NEW, DatabaseTest, built_release
 
-BEFORE_THE_LAST_PAUSE = "0.5.0"
+BEFORE_THE_LAST_PAUSE = "0.10.0"
 SWEEPERS = ("REQUESTS_EXPIRED", "WRAPS_EXPIRED", "JOBS_RECOVERY", "AGENTS_STALE", "SECRETS_STALE", "NOTIFICATIONS", "GITOPS_POLL", "GITOPS_TIMEOUT")
 WITHOUT_DATA = {"/healthz", "/metrics", "/security-key", "/api/v1/openapi.json", "/api/v1/auth/methods", "/api/v1/auth/oidc/result",
                 "/api/v1/auth/second-factor/security-keys/challenge"}
@@ -111,6 +111,7 @@ class MixedServers(DatabaseTest):
         return sorted(self.dump("--data-only", "--exclude-table", "*_seq").splitlines())
 
     def test_incompatible_old_server_cannot_change_or_reveal_data(self):
+        skip_without(BEFORE_THE_LAST_PAUSE)
         self.start_release(programs_of(BEFORE_THE_LAST_PAUSE))
         calls = self.prepare_calls()
         self.ask(200, "scim", "GET /scim/v2/Users")
