@@ -33,10 +33,6 @@ struct Option
     QString alias = {};
 };
 
-/// The unit to assume for a bare number when the option is given by its former name.
-QString formerUnit = {};
-};
-
 /// Returns the option's allowed values, or an empty list if it accepts any string.
 [[nodiscard]] QStringList wordsOf(const Option &option);
 

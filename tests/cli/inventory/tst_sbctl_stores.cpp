@@ -94,10 +94,10 @@ private Q_SLOTS:
     {
         QString owner = m_fixture->programs.databaseUrl();
         owner.replace(u"sb_app"_s, u"sb_owner"_s);
-        test::runSql(owner, "INSERT INTO stores (provider_type, name, auto_discover) VALUES "
-                            "('gcp-sm', 'idle', false)");
+        runSql(owner, "INSERT INTO stores (provider_type, name, auto_discover) VALUES "
+                      "('gcp-sm', 'idle', false)");
         const QString list = QString::fromUtf8(admin(u"store list"_s).out);
-        test::runSql(owner, "DELETE FROM stores WHERE name = 'idle'");
+        runSql(owner, "DELETE FROM stores WHERE name = 'idle'");
         VERIFY_MATCH(list, u"idle .*No agent serves this store"_s);
     }
 
