@@ -35,17 +35,13 @@ $$;
 -- If an agent is online, `live` is true. With `in_detail`, further members say which abilities at least one online agent has. `trouble`
 -- is then set if every online agent reports trouble with the store.
 -- If no agent is online, `unserved` says whether agents exist, but none for this request.
--- Last changed in 0134_newer_values.sql.
-CREATE FUNCTION sb_agents_for(store uuid, provider text, wanted text, in_detail boolean) RETURNS jsonb
+-- Last changed in 0138_named_stores.sql.
+CREATE FUNCTION sb_agents_for(store uuid, provider text, in_detail boolean) RETURNS jsonb
     LANGUAGE plpgsql STABLE
     SET plan_cache_mode TO 'force_generic_plan'
     AS $$ DECLARE
     live jsonb;
 BEGIN
-    -- A request that is older than the only store will be assigned to it.
-    IF store IS NULL AND wanted IS NULL THEN
-        SELECT (array_agg(s.id))[1] INTO store FROM stores s WHERE s.provider_type = provider AND NOT s.is_forgotten HAVING count(*) = 1;
-    END IF;
     IF NOT in_detail THEN
         PERFORM FROM sb_agents_at(store, provider) WHERE is_online LIMIT 1;
         IF FOUND THEN
@@ -56,24 +52,27 @@ BEGIN
                               'undo', bool_or(abilities ? 'undo'), 'any_names', bool_or(abilities ? 'any_names'),
                               'delete', bool_or(abilities ? 'delete'), 'delete any_names', bool_or(abilities ?& '{delete,any_names}'),
                               'trouble', CASE WHEN count(trouble) = count(*) THEN max(trouble) END)
-    INTO live FROM sb_agents_of(store, provider, wanted) WHERE is_online HAVING count(*) > 0;
+    INTO live FROM sb_agents_of(store, provider) WHERE is_online HAVING count(*) > 0;
     IF live IS NOT NULL THEN
         RETURN live;
     END IF;
     RETURN jsonb_build_object('unserved', EXISTS (SELECT FROM agents WHERE status <> 'revoked')
-                                          AND NOT EXISTS (SELECT FROM sb_agents_of(store, provider, wanted)));
+                                          AND NOT EXISTS (SELECT FROM sb_agents_of(store, provider)));
 END $$;
 
--- The agents that could carry out a request, online or not: the sb_agents_at of the request's store. While the request has no `store`,
--- the function takes the store that the name `wanted` means, and adds the agents that sb_serves_unknown_store allows.
--- Last changed in 0119_agents_online.sql.
-CREATE FUNCTION sb_agents_of(store uuid, provider text, wanted text) RETURNS TABLE(id uuid, abilities jsonb, is_online boolean, last_seen_at timestamp with time zone, trouble text)
+-- The agents that could carry out a request for the store, online or not: its sb_agents_at. While the store awaits its first agent, these
+-- are the agents that have not reported their stores and would be allowed to serve it.
+-- Last changed in 0138_named_stores.sql.
+CREATE FUNCTION sb_agents_of(store uuid, provider text) RETURNS TABLE(id uuid, abilities jsonb, is_online boolean, last_seen_at timestamp with time zone, trouble text)
     LANGUAGE sql STABLE ROWS 2
     AS $$
-    SELECT * FROM sb_agents_at(coalesce(store, sb_store_called(provider, wanted)), provider)
+    SELECT * FROM sb_agents_at(store, provider)
     UNION ALL
     SELECT a.id, a.abilities, sb_is_online(a), a.last_seen_at, NULL FROM agents a
-    WHERE store IS NULL AND a.linked_stores IS NULL AND sb_serves_unknown_store(a, provider, wanted)
+    WHERE (SELECT awaits_agent FROM stores WHERE id = store)
+      AND a.linked_stores IS NULL AND a.status <> 'revoked' AND (provider = ANY (a.scope_providers)) IS NOT FALSE
+      AND coalesce((SELECT name FROM stores WHERE id = store) = ANY (a.scope_clusters),
+                   NOT EXISTS (SELECT FROM stores WHERE provider_type = provider AND NOT is_forgotten AND NOT awaits_agent))
 $$;
 
 CREATE TABLE access_requests (
@@ -383,6 +382,17 @@ CREATE FUNCTION sb_ends_with_delete(same uuid[]) RETURNS boolean
             ORDER BY last.finished_at DESC LIMIT 1);
 END $$;
 
+-- The store for a request that names none, while its type has no store. This is `default`, unless the agents that may still report a store
+-- of the type were all created for the same single name.
+-- Last changed in 0138_named_stores.sql.
+CREATE FUNCTION sb_first_store_name(provider text) RETURNS text
+    LANGUAGE plpgsql STABLE
+    AS $$ BEGIN
+    RETURN (SELECT CASE WHEN count(DISTINCT scope_clusters) = 1 AND bool_and((cardinality(scope_clusters) = 1) IS TRUE)
+                        THEN min(scope_clusters[1]) ELSE 'default' END
+            FROM agents WHERE status <> 'revoked' AND linked_stores IS NULL AND (provider = ANY (scope_providers)) IS NOT FALSE);
+END $$;
+
 -- The time for a number of microseconds since 1970 in UTC. The reverse of sb_us.
 -- Last changed in 0095_inlined_times.sql.
 CREATE FUNCTION sb_ts(us bigint) RETURNS timestamp with time zone
@@ -536,6 +546,13 @@ CREATE FUNCTION sb_is_complete(request access_requests) RETURNS boolean
     LANGUAGE sql STABLE
     AS $$ SELECT (request.set_id IS NULL OR request.type = 'read') AND sb_has_approvals(request) $$;
 
+-- Whether this is a name that the server gives to a store: `default`, or a variant such as `default-2`, which an upgrade uses if `default`
+-- is taken. The same rule as api::isDefaultStore.
+-- Last changed in 0138_named_stores.sql.
+CREATE FUNCTION sb_is_default_store(name text) RETURNS boolean
+    LANGUAGE sql IMMUTABLE PARALLEL SAFE
+    AS $_$ SELECT name ~ '^default(-[0-9]+)?$' $_$;
+
 -- Whether the role is the emergency role of a workflow or of a pending request.
 -- Last changed in 0067_absence_and_emergencies.sql.
 CREATE FUNCTION sb_is_emergency_role(wanted uuid) RETURNS boolean
@@ -544,6 +561,14 @@ CREATE FUNCTION sb_is_emergency_role(wanted uuid) RETURNS boolean
         RETURN EXISTS (SELECT FROM workflow_definitions w WHERE w.emergency_role_id = wanted)
             OR EXISTS (SELECT FROM access_requests r WHERE r.status = 'pending' AND r.emergency_role_id = wanted);
     END $$;
+
+-- Whether an agent that is not revoked was created for a store with this type and name.
+-- Last changed in 0138_named_stores.sql.
+CREATE FUNCTION sb_is_expected_store(provider text, wanted text) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    AS $$ BEGIN
+    RETURN EXISTS (SELECT FROM agents WHERE status <> 'revoked' AND wanted = ANY (scope_clusters) AND (provider = ANY (scope_providers)) IS NOT FALSE);
+END $$;
 
 -- Whether a finished discovery would have found a secret with this mount and path. That discovery must have had no filter on labels, and
 -- must have been able to list the secret's folder.
@@ -572,7 +597,7 @@ CREATE TABLE agents (
     last_seen_at timestamp with time zone,
     created_at timestamp with time zone DEFAULT now() NOT NULL,
     updated_at timestamp with time zone DEFAULT now() NOT NULL,
-    former_secret_hash bytea,
+    old_secret_hash bytea,
     previous_secret_until timestamp with time zone,
     looks_like_older boolean DEFAULT false NOT NULL,
     stores jsonb,
@@ -586,11 +611,11 @@ CREATE TABLE agents (
     store_note text DEFAULT ''::text NOT NULL,
     types_needing_name text[] DEFAULT '{}'::text[] NOT NULL,
     CONSTRAINT agents_abilities_check CHECK ((jsonb_typeof(abilities) = 'array'::text)),
-    CONSTRAINT agents_check CHECK (((former_secret_hash IS NULL) = (previous_secret_until IS NULL))),
+    CONSTRAINT agents_check CHECK (((old_secret_hash IS NULL) = (previous_secret_until IS NULL))),
     CONSTRAINT agents_check1 CHECK (((enrollment_hash IS NULL) = (enrollment_until IS NULL))),
     CONSTRAINT agents_enrollment_hash_check CHECK ((length(enrollment_hash) = 32)),
     CONSTRAINT agents_name_check CHECK ((btrim(name) <> ''::text)),
-    CONSTRAINT agents_previous_secret_hash_check CHECK ((length(former_secret_hash) = 32)),
+    CONSTRAINT agents_previous_secret_hash_check CHECK ((length(old_secret_hash) = 32)),
     CONSTRAINT agents_public_key_algorithm_check CHECK ((public_key_algorithm = 'x25519'::text)),
     CONSTRAINT agents_public_key_check CHECK ((length(public_key) = 32)),
     CONSTRAINT agents_scope_check CHECK ((jsonb_typeof(scope) = 'object'::text)),
@@ -951,7 +976,7 @@ CREATE FUNCTION sb_name_key(name text) RETURNS text
 -- The rows of named_stores that the server needs to write the names of secrets in the stores `wanted`, as a JSON list. Such a name
 -- depends on the secret's store, on the stores that could be mistaken for that store, and on whether any second store exists
 -- (shared/api/secret_name.h). May return more stores. Returns all stores if `wanted` contains a NULL.
--- Last changed in 0116_fewer_scans.sql.
+-- Last changed in 0138_named_stores.sql.
 CREATE FUNCTION sb_naming_stores(wanted uuid[]) RETURNS json
     LANGUAGE plpgsql STABLE
     SET plan_cache_mode TO 'force_generic_plan'
@@ -968,7 +993,7 @@ BEGIN
     RETURN (SELECT json_agg(named) FROM named_stores named WHERE named.id = ANY (ARRAY(
                 SELECT n.store_id FROM store_names n
                 WHERE n.name = ANY (ARRAY(SELECT unnest(ARRAY['', s.name, s.provider_type]) FROM stores s WHERE s.id = ANY (wanted)))
-                UNION ALL (SELECT id FROM stores WHERE NOT is_forgotten LIMIT 2))));
+                UNION ALL (SELECT id FROM stores WHERE NOT is_forgotten AND NOT awaits_agent LIMIT 2))));
 END $$;
 
 -- Lists the keys of the change `r` that may have a newer value which its deciding approver was not shown, or returns NULL if there are none.
@@ -1153,7 +1178,9 @@ CREATE TABLE stores (
     discovery_note text DEFAULT ''::text NOT NULL,
     created_at timestamp with time zone DEFAULT now() NOT NULL,
     discover_interval_seconds integer,
-    is_forgotten boolean DEFAULT false NOT NULL
+    is_forgotten boolean DEFAULT false NOT NULL,
+    awaits_agent boolean DEFAULT false NOT NULL,
+    CONSTRAINT stores_name_check CHECK ((name <> ''::text))
 );
 
 -- The targets of environments, with an alias of a store replaced by the store's present name. An alias of a forgotten store stays,
@@ -1497,8 +1524,8 @@ CREATE FUNCTION sb_secret_id(wanted uuid) RETURNS uuid
     RETURN (SELECT coalesce(s.merged_into, s.id) FROM secrets s WHERE s.id = wanted);
 END $$;
 
--- Whether the agent may get a job that has no store, but only a provider type and perhaps the name `wanted`. Only an agent that has never
--- reported its stores may, because such an agent reads the name itself. The agent must not be revoked, and its scope must allow the job.
+-- Whether the agent may get a discovery that has no store, but only a provider type and perhaps the name `wanted`. Only an agent that has
+-- never reported its stores may, because its listing is how it reports one. The agent must not be revoked, and its scope must allow the job.
 -- No store may have the name. And an agent without names in its scope gets no name for which another agent was created.
 -- Last changed in 0102_stores_as_rows.sql.
 CREATE FUNCTION sb_serves_unknown_store(agent agents, provider text, wanted text) RETURNS boolean
@@ -1599,45 +1626,18 @@ CREATE FUNCTION sb_standing_delete(secret uuid, since timestamp with time zone) 
             ORDER BY n.finished_at DESC LIMIT 1);
 END $$;
 
--- Decides which store of the type `provider` the name `wanted` means. Returns NULL for none. The first case that applies decides:
--- 1. A store has the name or alias. The name means that store, or none if the store is forgotten.
--- 2. A policy, target or grant uses the name. The name means no store. A request would escape that rule in a store of another name.
--- 3. Agents were created for the name. If all these agents have the same one store for their scope, and not all are revoked, the name
---    means that store. Otherwise it means none. An agent whose reports are only about other types does not count.
--- 4. The type has only one store, that store has no name, and no rule names a store for the type. Any name means that store.
--- Last changed in 0118_agents_keep_their_stores.sql.
+-- The store of this type with the name or alias `wanted`. NULL if there is none, or if the store is forgotten.
+-- Last changed in 0138_named_stores.sql.
 CREATE FUNCTION sb_store_called(provider text, wanted text) RETURNS uuid
     LANGUAGE plpgsql STABLE STRICT
-    AS $$ DECLARE
-    store uuid;
-BEGIN
-    SELECT CASE WHEN NOT s.is_forgotten THEN s.id END INTO store
-    FROM store_names n JOIN stores s ON s.id = n.store_id WHERE n.provider_type = provider AND n.name = wanted;
-    IF FOUND OR EXISTS (SELECT FROM store_rules r WHERE r.name = wanted AND (r.provider_type = provider) IS NOT FALSE) THEN
-        RETURN store;
-    END IF;
-    -- A further name in the scope of agents means their store, unless any other agent for this type was created for it.
-    SELECT CASE WHEN count(DISTINCT own.id) = 1 AND count(own.id) = count(*) AND bool_or(a.status <> 'revoked') THEN min(own.id)::uuid END INTO store
-    FROM agents a CROSS JOIN LATERAL (
-        SELECT count(*) AS stores,
-               CASE WHEN count(*) FILTER (WHERE l.takes_scope) = 1 THEN min(s.id::text) FILTER (WHERE l.takes_scope AND NOT s.is_forgotten) END AS id
-        FROM store_agents l JOIN stores s ON s.id = l.store_id WHERE l.agent_id = a.id AND s.provider_type = provider) AS own
-    WHERE wanted = ANY (a.scope_clusters) AND (provider = ANY (a.scope_providers)) IS NOT FALSE
-      AND (own.stores > 0 OR a.linked_stores IS NULL OR provider = ANY (a.types_needing_name))
-    HAVING count(*) > 0;
-    IF FOUND THEN
-        RETURN store;
-    END IF;
-    -- Whoever has one store without a name, and no rule for any, may call it anything.
-    RETURN (SELECT min(s.id::text)::uuid FROM stores s WHERE s.provider_type = provider AND NOT s.is_forgotten
-            HAVING CASE WHEN count(*) = 1 AND min(s.name) = ''
-                        THEN NOT EXISTS (SELECT FROM store_rules r WHERE (r.provider_type = provider) IS NOT FALSE) END);
+    AS $$ BEGIN
+    RETURN (SELECT s.id FROM store_names n JOIN stores s ON s.id = n.store_id WHERE n.provider_type = provider AND n.name = wanted AND NOT s.is_forgotten);
 END $$;
 
 -- The agents that could get the jobs of a store, each with the entries that its lock file has for the store. `places` is NULL for an
 -- agent without a lock file. If `store` is NULL, the store is the one that an agent itself calls `wanted`. `among` limits the agents.
 -- An agent that has never reported its stores counts if its scope fits, and if it has a lock file or has connected within a day.
--- Last changed in 0102_stores_as_rows.sql.
+-- Last changed in 0138_named_stores.sql.
 CREATE FUNCTION sb_store_locks(store uuid, provider text, wanted text, among uuid[] DEFAULT NULL::uuid[]) RETURNS TABLE(agent_id uuid, agent_name text, has_lock boolean, default_mount text, places jsonb)
     LANGUAGE plpgsql STABLE ROWS 2
     SET plan_cache_mode TO 'force_generic_plan'
@@ -1659,12 +1659,32 @@ CREATE FUNCTION sb_store_locks(store uuid, provider text, wanted text, among uui
     SELECT a.id, a.name, jsonb_exists(a.abilities, 'orders'), NULL,
            (SELECT to_jsonb(ARRAY(
                 SELECT place FROM jsonb_array_elements(l.content -> 'places') AS place
-                WHERE place ->> 'provider_type' = provider AND place ->> 'cluster_name' IS NOT DISTINCT FROM wanted))
+                WHERE place ->> 'provider_type' = provider
+                  AND coalesce(place ->> 'cluster_name', CASE WHEN sb_is_default_store(wanted) THEN wanted END) IS NOT DISTINCT FROM wanted))
             FROM current_locks l WHERE l.agent_id = a.id)
     FROM agents a
     WHERE a.linked_stores IS NULL AND a.status <> 'revoked' AND (jsonb_exists(a.abilities, 'orders') OR a.last_seen_at > now() - interval '1 day')
       AND (provider = ANY (a.scope_providers)) IS NOT FALSE AND (wanted = ANY (a.scope_clusters)) IS NOT FALSE
       AND (a.id = ANY (among)) IS NOT FALSE;
+END $$;
+
+-- The lock file's name for the request's store if the secret is locked, which is NULL if the file has none. Otherwise, the request's
+-- `cluster_name`. Clients only recognize a locked secret by the name in their lock file, and would send its value unsealed.
+-- Last changed in 0138_named_stores.sql.
+CREATE FUNCTION sb_store_name_in_lock(request access_requests) RETURNS text
+    LANGUAGE plpgsql STABLE
+    AS $$ DECLARE
+    locking uuid[] := ARRAY(SELECT agent_id FROM current_locks);
+    own_name text;
+BEGIN
+    IF cardinality(locking) = 0 THEN
+        RETURN request.cluster_name;
+    END IF;
+    SELECT place ->> 'cluster_name' INTO own_name
+    FROM sb_store_locks(request.store_id, request.target_provider_type, request.cluster_name, locking) l,
+         jsonb_array_elements(sb_places_at(l.places, coalesce(request.kv_mount, l.default_mount), request.effective_ref)) AS place
+    WHERE NOT jsonb_exists(place, 'unsigned') LIMIT 1;
+    RETURN CASE WHEN FOUND THEN own_name ELSE request.cluster_name END;
 END $$;
 
 -- The present name and the aliases of a store, as a sorted JSON list. NULL if `store` is NULL.
@@ -1741,16 +1761,17 @@ CREATE FUNCTION sb_undo(undo_id uuid) RETURNS jsonb
             FROM access_requests r JOIN users u ON u.id = r.requester_id WHERE r.id = undo_id);
 END $$;
 
--- The names of stores that policies and targets for this provider type use, but that no store has. Returns a sorted JSON list.
--- The author of such a rule may have meant a store without a name.
--- Last changed in 0102_stores_as_rows.sql.
+-- The store names that policies and targets for this type use but that no store has, as a JSON list. Such a rule may be meant for the
+-- store `default`. A store that awaits its agent doesn't count, because otherwise a requester could lift that check by adding one.
+-- Last changed in 0138_named_stores.sql.
 CREATE FUNCTION sb_unknown_names(provider text) RETURNS jsonb
     LANGUAGE plpgsql STABLE
     AS $$ BEGIN
     RETURN to_jsonb(ARRAY(
         SELECT DISTINCT r.name FROM store_rules r
         WHERE r.kind <> 'grant' AND (r.provider_type = provider) IS NOT FALSE
-          AND NOT EXISTS (SELECT FROM store_names n WHERE n.name = r.name AND (n.provider_type = r.provider_type) IS NOT FALSE) ORDER BY 1));
+          AND NOT EXISTS (SELECT FROM store_names n JOIN stores s ON s.id = n.store_id
+                          WHERE n.name = r.name AND (n.provider_type = r.provider_type) IS NOT FALSE AND NOT s.awaits_agent) ORDER BY 1));
 END $$;
 
 -- A time as microseconds since 1970 in UTC. The server reads times in this form, because drivers would round or shift a timestamp.
@@ -1829,7 +1850,7 @@ CREATE FUNCTION sb_waits_for(request access_requests, voter uuid) RETURNS boolea
 -- - false: the read goes ahead. No agent can take the change now, or the change's requester is disabled.
 -- A claim passes its agent as `claimer`, and the abilities with which that agent would take the change as `offered`. NULL there means that
 -- the agent takes no changes of the store. Other agents count as their last heartbeat describes them.
--- Last changed in 0119_agents_online.sql.
+-- Last changed in 0138_named_stores.sql.
 CREATE FUNCTION sb_waits_for_change(secret uuid, due timestamp with time zone, claimer uuid DEFAULT NULL::uuid, offered jsonb DEFAULT NULL::jsonb) RETURNS boolean
     LANGUAGE plpgsql STABLE
     SET enable_seqscan TO 'off'
@@ -1840,7 +1861,7 @@ CREATE FUNCTION sb_waits_for_change(secret uuid, due timestamp with time zone, c
     change record;
 BEGIN
     -- The subquery spares a secret with many changes from sorting them all.
-    SELECT j.status, j.request_id, j.store_id, j.scope_provider, j.scope_cluster, j.scope_agent,
+    SELECT j.status, j.request_id, j.store_id, j.scope_provider, j.scope_agent,
            concat_ws(' ', j.required_ability, CASE WHEN j.generates THEN 'generate' END,
                      CASE WHEN j.write_version IS NOT NULL THEN 'versions' END) AS needed
     INTO change
@@ -1858,15 +1879,15 @@ BEGIN
     RETURN (SELECT u.enabled FROM access_requests r JOIN users u ON u.id = r.requester_id WHERE r.id = change.request_id) AND EXISTS (
         SELECT FROM (SELECT claimer, offered WHERE offered IS NOT NULL
                      UNION ALL
-                     SELECT a.id, coalesce(a.abilities, '[]') FROM sb_agents_of(change.store_id, change.scope_provider, change.scope_cluster) a
+                     SELECT a.id, coalesce(a.abilities, '[]') FROM sb_agents_of(change.store_id, change.scope_provider) a
                      WHERE a.id IS DISTINCT FROM claimer AND a.trouble IS NULL AND a.is_online) AS able (id, abilities)
         WHERE (change.scope_agent = able.id) IS NOT FALSE AND jsonb_exists_all(able.abilities, string_to_array(change.needed, ' ')));
 END $$;
 
 -- The part of a watch's message that names the environment `wanted` and its secrets, as JSON. Each element of `listed` is an object
 -- with `secret_id`, `state` and `at`.
--- Last changed in 0117_shut_out_older_servers.sql.
-CREATE FUNCTION sb_watch_summary(wanted uuid, listed jsonb[]) RETURNS jsonb
+-- Last changed in 0138_named_stores.sql.
+CREATE FUNCTION sb_watch_details(wanted uuid, listed jsonb[]) RETURNS jsonb
     LANGUAGE plpgsql STABLE
     SET "TimeZone" TO 'UTC'
     AS $$ BEGIN
@@ -1955,7 +1976,7 @@ CREATE TABLE audit_events (
     status text NOT NULL,
     correlation_id uuid NOT NULL,
     metadata jsonb DEFAULT '{}'::jsonb NOT NULL,
-    api_request_id text DEFAULT ''::text NOT NULL,
+    api_call_id text DEFAULT ''::text NOT NULL,
     occurred_at timestamp with time zone DEFAULT clock_timestamp() NOT NULL,
     call_uuid uuid,
     CONSTRAINT audit_events_status_check CHECK ((status = ANY (ARRAY['success'::text, 'failure'::text, 'denied'::text])))
@@ -1972,7 +1993,7 @@ ALTER TABLE audit_events ALTER COLUMN seq ADD GENERATED ALWAYS AS IDENTITY (
 
 CREATE UNLOGGED TABLE call_rates (
     subject text NOT NULL,
-    replenished_at timestamp with time zone NOT NULL
+    full_again_at timestamp with time zone NOT NULL
 );
 
 -- The lock files that agents enforce now, also agents that are offline. Leaves out a revoked agent, and an agent that runs without its
@@ -2107,7 +2128,7 @@ CREATE TABLE gitops_observations (
     stable_polls integer DEFAULT 0 NOT NULL,
     evidence text DEFAULT ''::text NOT NULL,
     claim_id uuid,
-    claimed_until timestamp with time zone,
+    leased_until timestamp with time zone,
     last_polled_at timestamp with time zone,
     polls_count integer DEFAULT 0 NOT NULL,
     last_error text DEFAULT ''::text NOT NULL,
@@ -2257,13 +2278,13 @@ CREATE TABLE invitations (
     email text NOT NULL,
     user_id uuid,
     inviter_id uuid NOT NULL,
-    token_hash bytea,
+    link_digest bytea,
     sealed_link bytea,
     mail_id uuid,
     created_at timestamp with time zone DEFAULT now() NOT NULL,
     expires_at timestamp with time zone,
     accepted_at timestamp with time zone,
-    CONSTRAINT invitations_link_has_account CHECK (((token_hash IS NULL) OR ((user_id IS NOT NULL) AND (expires_at IS NOT NULL))))
+    CONSTRAINT invitations_link_has_account CHECK (((link_digest IS NULL) OR ((user_id IS NOT NULL) AND (expires_at IS NOT NULL))))
 );
 
 CREATE TABLE issued_deks (
@@ -2305,8 +2326,9 @@ CREATE TABLE made_environments (
     revision bigint NOT NULL
 );
 
--- Each store with the facts that the server needs to write the names of secrets: type, name, default mount and aliases.
--- Last changed in 0116_fewer_scans.sql.
+-- Each store with the facts that the server needs to write the names of secrets: type, name, default mount and aliases. Leaves out stores
+-- that await their first agent, so that they don't make the names of other secrets longer or ambiguous.
+-- Last changed in 0138_named_stores.sql.
 CREATE VIEW named_stores AS
  SELECT s.id,
     s.provider_type,
@@ -2316,7 +2338,8 @@ CREATE VIEW named_stores AS
     ARRAY( SELECT former.name
            FROM store_aliases former
           WHERE (former.store_id = s.id)) AS aliases
-   FROM stores s;
+   FROM stores s
+  WHERE (NOT s.awaits_agent);
 
 CREATE TABLE notification_outbox (
     id uuid DEFAULT gen_random_uuid() NOT NULL,
@@ -2325,7 +2348,7 @@ CREATE TABLE notification_outbox (
     channel text NOT NULL,
     attempts integer DEFAULT 0 NOT NULL,
     due_at timestamp with time zone DEFAULT now() NOT NULL,
-    attempt_id uuid,
+    delivery_attempt_id uuid,
     finished_at timestamp with time zone,
     fault text,
     created_at timestamp with time zone DEFAULT now() NOT NULL,
@@ -2347,7 +2370,7 @@ CREATE TABLE open_asks (
     key_name text NOT NULL,
     user_id uuid,
     link_hash bytea,
-    link_valid_until timestamp with time zone,
+    link_deadline timestamp with time zone,
     CONSTRAINT open_asks_check CHECK (((user_id IS NULL) OR (link_hash IS NULL)))
 );
 
@@ -2414,7 +2437,7 @@ CREATE TABLE protections (
 );
 
 CREATE UNLOGGED TABLE provider_logins (
-    state_digest bytea NOT NULL,
+    state_sha256 bytea NOT NULL,
     challenge text NOT NULL,
     port integer,
     client_state text NOT NULL,
@@ -2435,7 +2458,7 @@ CREATE TABLE recovery_codes (
 CREATE TABLE refresh_tokens (
     session_id uuid NOT NULL,
     sealed bytea NOT NULL,
-    next_renewal_at timestamp with time zone DEFAULT now() NOT NULL
+    renewal_due_at timestamp with time zone DEFAULT now() NOT NULL
 );
 
 CREATE TABLE request_accesses (
@@ -2456,7 +2479,7 @@ CREATE TABLE request_comments (
 CREATE TABLE request_reminders (
     request_id uuid NOT NULL,
     due_at timestamp with time zone NOT NULL,
-    reminded_user_ids uuid[] DEFAULT '{}'::uuid[] NOT NULL
+    notified_user_ids uuid[] DEFAULT '{}'::uuid[] NOT NULL
 );
 
 CREATE UNLOGGED TABLE rewind_marker (
@@ -2515,7 +2538,7 @@ CREATE TABLE schema_migrations (
 CREATE TABLE scim_tokens (
     id uuid NOT NULL,
     name text NOT NULL,
-    bearer_hash bytea NOT NULL,
+    bearer_digest bytea NOT NULL,
     created_by text NOT NULL,
     created_at timestamp with time zone DEFAULT now() NOT NULL,
     last_used_at timestamp with time zone,
@@ -2550,7 +2573,7 @@ CREATE TABLE secret_wraps (
     superseded_at timestamp with time zone,
     created_at timestamp with time zone DEFAULT now() NOT NULL,
     reveal_mark bytea,
-    reminder_queued_at timestamp with time zone,
+    reminder_added_at timestamp with time zone,
     is_binary boolean DEFAULT false NOT NULL,
     check_result bytea,
     CONSTRAINT secret_wraps_algorithm_check CHECK ((algorithm = 'AES-256-GCM'::text)),
@@ -2574,20 +2597,18 @@ CREATE TABLE store_agents (
     store_id uuid NOT NULL,
     reported_name text NOT NULL,
     meant_name text NOT NULL,
-    takes_scope boolean NOT NULL,
     is_current boolean DEFAULT true NOT NULL
 );
 
 -- Each store with each agent that serves the store now, also while the agent is offline. Leaves out revoked agents. `reported_name` is
 -- the agent's own name for the store, and `report` is what the agent has reported about the store.
--- Last changed in 0102_stores_as_rows.sql.
+-- Last changed in 0138_named_stores.sql.
 CREATE VIEW served_stores AS
  SELECT l.store_id,
     l.agent_id,
     s.provider_type,
     s.name,
     l.reported_name,
-    l.takes_scope,
     (COALESCE(sb_report_of(a.stores, s.provider_type, l.reported_name), '{}'::jsonb) || COALESCE(sb_report_of(a.linked_stores, s.provider_type, l.reported_name), '{}'::jsonb)) AS report
    FROM ((store_agents l
      JOIN stores s ON ((s.id = l.store_id)))
@@ -2612,7 +2633,7 @@ CREATE TABLE sessions (
 
 CREATE UNLOGGED TABLE signing_secrets (
     fingerprint bytea NOT NULL,
-    in_use_since timestamp with time zone NOT NULL,
+    signing_since timestamp with time zone NOT NULL,
     used_at timestamp with time zone NOT NULL
 );
 
@@ -2740,7 +2761,7 @@ CREATE TABLE users (
     display_name text DEFAULT ''::text NOT NULL,
     kind text DEFAULT 'person'::text NOT NULL,
     password_hash text,
-    needs_new_password boolean DEFAULT false NOT NULL,
+    password_needs_change boolean DEFAULT false NOT NULL,
     enabled boolean DEFAULT true NOT NULL,
     last_login_at timestamp with time zone,
     created_at timestamp with time zone DEFAULT now() NOT NULL,
@@ -2768,7 +2789,7 @@ CREATE VIEW users_with_too_many_groups AS
 -- - not_listed: a discovery could not list this folder or secret.
 -- - no_targets: the environment has no target.
 -- A place counts only for the environment whose target wins there.
--- Last changed in 0124_gaps_by_prefix.sql.
+-- Last changed in 0138_named_stores.sql.
 CREATE VIEW watch_gaps AS
  WITH watched AS (
          SELECT w.environment_id
@@ -2788,7 +2809,7 @@ CREATE VIEW watch_gaps AS
             d.finished_at
            FROM (((watched
              JOIN store_targets t USING (environment_id))
-             LEFT JOIN stores st ON (((st.provider_type = t.provider_type) AND (st.name = COALESCE(t.cluster_name, st.name)) AND (NOT st.is_forgotten))))
+             LEFT JOIN stores st ON (((st.provider_type = t.provider_type) AND (st.name = COALESCE(t.cluster_name, st.name)) AND (NOT st.is_forgotten) AND (NOT st.awaits_agent))))
              LEFT JOIN discoveries d ON (((d.store_id = st.id) AND ((t.kv_mount IS NULL) OR (t.kv_mount = COALESCE(d.kv_mount, st.default_mount))) AND (starts_with(t.secret_ref_prefix, d.prefix) OR starts_with(d.prefix, t.secret_ref_prefix)))))
         ), mounts AS MATERIALIZED (
          SELECT DISTINCT t.id AS target_id,
@@ -3002,7 +3023,7 @@ ALTER TABLE ONLY idempotency_keys
     ADD CONSTRAINT idempotency_keys_pkey PRIMARY KEY (identity, method, path, key);
 
 ALTER TABLE ONLY invitations
-    ADD CONSTRAINT invitations_link_hash_key UNIQUE (token_hash);
+    ADD CONSTRAINT invitations_link_hash_key UNIQUE (link_digest);
 
 ALTER TABLE ONLY invitations
     ADD CONSTRAINT invitations_mail_id_key UNIQUE (mail_id);
@@ -3050,7 +3071,7 @@ ALTER TABLE ONLY protections
     ADD CONSTRAINT protections_pkey PRIMARY KEY (policy_id);
 
 ALTER TABLE ONLY provider_logins
-    ADD CONSTRAINT provider_logins_pkey PRIMARY KEY (state_digest);
+    ADD CONSTRAINT provider_logins_pkey PRIMARY KEY (state_sha256);
 
 ALTER TABLE ONLY recovery_codes
     ADD CONSTRAINT recovery_codes_pkey PRIMARY KEY (user_id, code_hash);
@@ -3095,7 +3116,7 @@ ALTER TABLE ONLY scim_tokens
     ADD CONSTRAINT scim_tokens_pkey PRIMARY KEY (id);
 
 ALTER TABLE ONLY scim_tokens
-    ADD CONSTRAINT scim_tokens_token_hash_key UNIQUE (bearer_hash);
+    ADD CONSTRAINT scim_tokens_token_hash_key UNIQUE (bearer_digest);
 
 ALTER TABLE ONLY scim_users
     ADD CONSTRAINT scim_users_external_id_key UNIQUE (external_id);
@@ -3223,8 +3244,6 @@ CREATE INDEX access_requests_with_access ON access_requests USING btree (request
 
 CREATE INDEX access_requests_with_asks ON access_requests USING btree (secret_id) WHERE (asked_values <> '[]'::jsonb);
 
-CREATE INDEX access_requests_without_store ON access_requests USING btree (status, created_at) WHERE ((store_id IS NULL) AND (status = ANY (ARRAY['pending'::text, 'approved'::text])));
-
 CREATE INDEX agents_by_creation ON agents USING btree (created_at, id);
 
 CREATE UNIQUE INDEX agents_by_look ON agents USING btree (sb_name_key(name)) WHERE ((NOT looks_like_older) AND true);
@@ -3251,7 +3270,7 @@ CREATE INDEX audit_events_in_order ON audit_events USING btree (xid, seq);
 
 CREATE INDEX audit_events_newest ON audit_events USING btree (occurred_at DESC, id DESC);
 
-CREATE INDEX call_rates_by_end ON call_rates USING btree (replenished_at);
+CREATE INDEX call_rates_by_end ON call_rates USING btree (full_again_at);
 
 CREATE INDEX database_users_by_access ON database_users USING btree (access_id);
 
@@ -3297,7 +3316,7 @@ CREATE INDEX idempotency_keys_by_expiry ON idempotency_keys USING btree (expires
 
 CREATE INDEX invitations_oldest ON invitations USING btree (created_at, id);
 
-CREATE INDEX invitations_open ON invitations USING btree (inviter_id) WHERE (token_hash IS NOT NULL);
+CREATE INDEX invitations_open ON invitations USING btree (inviter_id) WHERE (link_digest IS NOT NULL);
 
 CREATE UNIQUE INDEX invitations_without_account ON invitations USING btree (email) WHERE (user_id IS NULL);
 
@@ -3345,7 +3364,7 @@ CREATE INDEX projects_oldest ON projects USING btree (created_at, id);
 
 CREATE INDEX provider_logins_by_end ON provider_logins USING btree (expires_at);
 
-CREATE INDEX refresh_tokens_by_time ON refresh_tokens USING btree (next_renewal_at);
+CREATE INDEX refresh_tokens_by_time ON refresh_tokens USING btree (renewal_due_at);
 
 CREATE INDEX request_accesses_by_end ON request_accesses USING btree (ends_at) WHERE (NOT is_stopped);
 

@@ -296,10 +296,13 @@ private Q_SLOTS:
 
         // A requester can add the store, but that doesn't show which store the rule is meant for.
         m_fixture->mint(test::fileScope(u"prod"_s));
-        Submission pay = JobFixture::aRead();
-        pay.targetSecretRef = u"pay/db"_s;
-        QCOMPARE(submit(inStore(pay, u"prod"_s)).value().requiredApprovals, 2);
-        QVERIFY(refusalOf(inStore(pay, u"default"_s)).contains(u"sbctl store rename"));
+        const auto payIn = [](const QString &store) {
+            Submission read = inStore(JobFixture::aRead(), store);
+            read.targetSecretRef = u"pay/db"_s;
+            return read;
+        };
+        QCOMPARE(submit(payIn(u"prod"_s)).value().requiredApprovals, 2);
+        QVERIFY(refusalOf(payIn(u"default"_s)).contains(u"sbctl store rename"));
     }
 
     void requestBeforeFirstAgentNeedsMountIfItsRuleDependsOnIt()
