@@ -194,7 +194,7 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("before");
         QTest::addColumn<QByteArray>("after");
         const auto wide = [](const char16_t *text) {
-            const QString units = QString::fromUtf16(text);
+            const QStringView units(text);
             return QByteArray(reinterpret_cast<const char *>(units.utf16()), units.size() * 2);
         };
         QTest::newRow("marked") << "\xef\xbb\xbf{\"A\":\"1\"}\r\n"_ba

@@ -184,7 +184,7 @@ private Q_SLOTS:
         QTest::newRow("a failing program") << "{exec: {command: \"false\"}}"_ba
                                            << ""_ba << u"status 1"_s;
         QTest::newRow("no YAML") << "{token: s3cr3t"_ba
-                                 << ""_ba << u"not valid YAML"_s;
+                                 << ""_ba << u"Check the brackets"_s;
         QTest::newRow("a merge of itself") << "&a {<<: *a}"_ba
                                            << ""_ba << u"refer to itself"_s;
         QTest::newRow("a merged user") << "{token: x, <<: {as: admin}}"_ba

@@ -253,7 +253,7 @@ private Q_SLOTS:
         roles.voters.push_back(voter(5, {}, leadRole));
         row("somebody has both", roles, {});
         roles.workflows[4].remindAfterSeconds = 3600;
-        row("only one person has both", roles, {u"quorum_too_large:1"_s});
+        row("a lone approver is only a note", roles, {});
         roles.voters.push_back(voter(6, {}, leadRole));
         row("two people have both", roles, {});
         LintInput urgent = world({rule(1, app, strict)});

@@ -376,7 +376,9 @@ private Q_SLOTS:
              "UPDATE access_requests SET project_id = (SELECT id FROM projects), environment = "
              "'prod'",
              u"environment_mismatch"_s},
-            {"UPDATE secrets SET store_id = NULL", u"cluster_ambiguous"_s},
+            {"UPDATE secrets SET store_id = NULL, cluster_name = '';"
+             "UPDATE access_requests SET store_id = NULL, cluster_name = NULL",
+             u"cluster_ambiguous"_s},
             {"UPDATE access_requests SET target_secret_ref = '../app'", u"invalid_target"_s}};
         for (const auto &[fault, code] : faults) {
             m_fixture->sql(fault);

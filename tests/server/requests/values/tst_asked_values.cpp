@@ -116,7 +116,8 @@ private Q_SLOTS:
         const QJsonArray wanted = wantedOf(u"carla"_s);
         QCOMPARE(wanted.size(), 1);
         QCOMPARE(wanted[0].toObject().keys().join(u' '),
-                 u"effective_ref expires_at key_name note provider_type request_id requester_email "
+                 u"cluster_name effective_ref expires_at key_name note provider_type request_id "
+                 u"requester_email "
                  "requester_name secret_name"_s);
         QCOMPARE(m_fixture->get(path(), u"carla"_s).status, 404);
         QVERIFY(wantedOf(u"admin"_s).isEmpty());
