@@ -82,7 +82,7 @@ std::optional<AgentLock> locks::findByKey(Transaction &tx, const QByteArray &age
         SELECT agent_id, jsonb_set(l.content, '{places}', sb_places_at(s.places, :mount, :ref)) AS content
         FROM sb_store_locks(NULL, :provider, :store, ARRAY(SELECT agent_id FROM current_locks WHERE content ->> 'agent' = :key)) s
         JOIN current_locks l USING (agent_id)
-        ORDER BY agent_id IN (SELECT o.agent_id FROM served_stores o WHERE o.provider_type = :provider AND o.name = coalesce(:store, '')) DESC,
+        ORDER BY agent_id IN (SELECT o.agent_id FROM served_stores o WHERE o.store_id = sb_store_called(:provider, coalesce(:store, ''))) DESC,
                  l.is_online DESC, l.created_at LIMIT 1)"_s;
 
     const auto row = tx.queryRow(findLock, {{"key", QString::fromLatin1(agentKey.toBase64())},

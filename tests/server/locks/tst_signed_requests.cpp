@@ -164,7 +164,8 @@ private Q_SLOTS:
         const auto lab = broker.start(scope, heartbeat, QJsonDocument::fromJson(copied).object());
         broker.sql("UPDATE agents SET created_at = '2020-01-01' WHERE id = '" + lab.id.toLatin1() +
                    "'");
-        QCOMPARE(broker.ask(u"preview/db"_s).status, 201);
+        QCOMPARE(broker.ask(u"preview/db"_s, true, {{u"cluster_name"_s, u"default"_s}}).status,
+                 201);
         QVERIFY(broker.claim(test::orderBy(carl))[u"payload"].toObject().contains(u"order"));
         QVERIFY(broker.vault()[u"lock_text"].toString().endsWith(u"” locks “kv/prod/”."));
         QCOMPARE(broker.vault()[u"lock_text"].toString().count(u"locks"), 1);
