@@ -68,10 +68,14 @@ core::Result<void> checkIsInLocks(const StoreLocks &locks, const api::Location &
     };
     if (locks.empty() || std::ranges::any_of(locks, mayTakeIt))
         return {};
+    // Lock files have no name for the store `default`, so don't suggest one to the operator.
+    api::Location inFile = secret;
+    if (api::isDefaultStore(inFile.clusterName.value_or(QString())))
+        inFile.clusterName.reset();
     return lock::notInLock(
         u"The agent's lock file does not allow you to %1 %2. Check the name, or ask the agent's "
         u"operator to allow it in the lock file."_s.arg(
-            type == api::RequestType::Read ? u"read"_s : u"change"_s, lock::placeText(secret)));
+            type == api::RequestType::Read ? u"read"_s : u"change"_s, lock::placeText(inFile)));
 }
 
 QString lockText(const StoreLocks &locks)
