@@ -57,10 +57,6 @@ core::Result<void> checkCanBeInSet(const api::AccessRequest &request)
     if (!request.askedValues.empty())
         return setMembershipError(
             request, u"A request in a set cannot ask someone else to enter a value."_s);
-    if (!request.storeId)
-        return setMembershipError(request,
-                                  u"A set needs a known store, but no agent has reported this "
-                                  u"one. Check the store's name, or start its agent."_s);
     return {};
 }
 

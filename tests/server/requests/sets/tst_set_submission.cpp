@@ -57,9 +57,6 @@ private Q_SLOTS:
             u"key_values"_s,
             QJsonObject{{u"L"_s, QJsonObject{{u"ask"_s, QJsonObject{{u"email"_s,
                                                                      u"admin@example.org"_s}}}}}});
-        QJsonObject unknown = changeOf(u"app/a"_s, ofSize(2));
-        unknown.insert(u"target_provider_type"_s, u"file"_s);
-        QTest::newRow("unknown store") << unknown;
     }
 
     void invalidFirstRequestIsRejected()
@@ -73,9 +70,31 @@ private Q_SLOTS:
         QCOMPARE(m_broker->count("access_requests"), 0);
     }
 
+    void setCanWaitForFirstAgentButNotForUnknownStore()
+    {
+        SetBroker broker;
+        const auto inFiles = [](const QString &ref, const QJsonObject &more) {
+            QJsonObject body = changeOf(ref, more);
+            body.insert(u"target_provider_type"_s, u"file"_s);
+            return body;
+        };
+        const QJsonObject first = inFiles(u"app/a"_s, ofSize(2));
+        QJsonObject mistyped = first;
+        mistyped.insert(u"cluster_name"_s, u"ue"_s);
+        for (const QString &path : {u"/requests"_s, u"/requests/check"_s})
+            QCOMPARE(broker.send("POST", path, mistyped, developer).error(), u"invalid_target"_s);
+
+        QCOMPARE(broker.send("POST", u"/requests/check"_s, first, developer).status / 100, 2);
+        const QString id = broker.submitId(first);
+        QCOMPARE(broker.trySubmit(inFiles(u"app/b"_s, inSet(id))).status, 201);
+        QCOMPARE(broker.count("access_requests r JOIN stores s ON s.id = r.store_id WHERE "
+                              "s.awaits_agent AND r.set_id IS NOT NULL"),
+                 2);
+    }
+
     void deletesRestoresSignedOrdersAndDatabaseUsersCannotJoinSet()
     {
-        const api::AccessRequest plain{.storeId = QUuid::createUuid()};
+        const api::AccessRequest plain{};
         QVERIFY(domain::checkCanBeInSet(plain));
         std::vector special(4, plain);
         special[0].deletesSecret = true;
