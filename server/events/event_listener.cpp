@@ -19,12 +19,11 @@ constexpr int batchSize = 200;
 constexpr std::chrono::seconds checkInterval{12};
 
 /// Returns whether the event might be visible to the identity, or might have changed the identity's
-/// permissions. Events about a request without a store always count, because the request can still
-/// be assigned a store and gain more viewers.
+/// permissions.
 bool mayConcern(const domain::Caller &identity, const FeedEvent &event)
 {
     if (event.audience)
-        return domain::maySee(identity, *event.audience) || !event.audience->place.storeId;
+        return domain::maySee(identity, *event.audience);
     const auto isAbout = [&](QStringView type) { return event.audit.resource.startsWith(type); };
     const bool keepsRights =
         isAbout(u"job:") || isAbout(u"cluster:") || isAbout(u"secret:") || isAbout(u"agent:");

@@ -47,8 +47,7 @@ api::AuditEvent aRow(const QString &action)
     return {.actor = u"system"_s, .action = action, .resource = u"agent:x"_s};
 }
 
-/// The user `outside` approves for another team. The requests have a store, because a request
-/// without one may concern anybody.
+/// The user `outside` approves for another team.
 struct TwoTeamsFixture : BrokerFixture
 {
     // The count of calls is a write of its own.
@@ -63,6 +62,17 @@ struct TwoTeamsFixture : BrokerFixture
             (void)tokenOf(name);
     }
 };
+
+/// Lets the user approve below `app/`, and returns the status. Unlike a grant in SQL, this creates
+/// an event, which makes listeners check their rights again.
+int grantThroughApi(BrokerFixture &fixture, const QByteArray &name)
+{
+    const QString grant = fixture.value(R"(
+        SELECT jsonb_build_object('user_id', u.id, 'role_id', r.id, 'scope', '{"secret_ref_prefix":"app/"}'::jsonb)
+        FROM users u, roles r WHERE r.name = 'approver' AND u.email = ')" +
+                                        name + "@example.org'");
+    return fixture.post(u"/api/v1/user-roles"_s, u"admin"_s, grant.toUtf8()).status;
+}
 
 bool receivesEventFor(EventReader &reader, const QString &requestId)
 {
@@ -320,11 +330,8 @@ void TestEvents::revokedGrantStopsEventDelivery()
                 "'approver@%')");
     (void)fixture.submitRead(R"(["K"])");
     QVERIFY(!reader.next(3000));
-    fixture.grant(fixture.idOf(u"approver"_s), u"approver"_s, "{}");
-    const QString id = fixture.submitRead(R"(["K"])");
-    const auto event = reader.next();
-    QVERIFY(event);
-    QCOMPARE(event->data.value("request_id"_L1).toString(), id);
+    QCOMPARE(grantThroughApi(fixture, "approver"), 201);
+    QVERIFY(receivesEventFor(reader, fixture.submitRead(R"(["K"])")));
 }
 
 void TestEvents::listenersFromOtherTeamsAddNoDatabaseRoundTrips()
@@ -361,10 +368,7 @@ void TestEvents::newGrantAppliesToOpenStreamImmediately()
     TwoTeamsFixture fixture;
     EventReader reader = listen(fixture, u"outside"_s);
     QVERIFY(reader.isOpen());
-    const QString grant = fixture.value(R"(
-        SELECT jsonb_build_object('user_id', u.id, 'role_id', r.id, 'scope', '{"secret_ref_prefix":"app/"}'::jsonb)
-        FROM users u, roles r WHERE u.email = 'outside@example.org' AND r.name = 'approver')");
-    QCOMPARE(fixture.post(u"/api/v1/user-roles"_s, u"admin"_s, grant.toUtf8()).status, 201);
+    QCOMPARE(grantThroughApi(fixture, "outside"), 201);
     QVERIFY(receivesEventFor(reader, fixture.submitRead()));
     QCOMPARE(fixture.count("access_requests WHERE store_id IS NOT NULL"), 1);
 }
