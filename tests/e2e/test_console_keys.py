@@ -163,7 +163,7 @@ class ConsoleKeys(programs.ProgramTest):
         with keys.task("Who may approve for production", "ctrl+k Return"):
             keys.press("ctrl+k")
             keys.wait_at("Search", "Search")
-            keys.type("go policies")
+            keys.type("go rules")
             keys.press("Return")
             keys.wait_at("In order")
             keys.type("prod")

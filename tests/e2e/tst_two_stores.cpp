@@ -1,5 +1,5 @@
-// Two stores with two agents each, as real processes. No agent is limited to its store. Changes and
-// reads of few keys are approved in bursts.
+// Two stores with two agents each, as real processes. Every agent's scope allows both stores.
+// Changes and reads of few keys are approved in bursts.
 #include "shared/core/clock.h"
 #include "shared/core/timestamp_text.h"
 #include "tests/support/programs/agent_process.h"
@@ -52,8 +52,10 @@ private:
     void startAgent(const QString &store)
     {
         QDir().mkdir(rootOf(store), QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
+        const QJsonObject scope{{u"clusters"_s, QJsonArray::fromStringList(m_stores)}};
         const QJsonObject minted =
-            post(u"agents"_s, u"admin"_s, {{u"name"_s, u"agent-%1"_s.arg(m_agents.size())}})
+            post(u"agents"_s, u"admin"_s,
+                 {{u"name"_s, u"agent-%1"_s.arg(m_agents.size())}, {u"scope"_s, scope}})
                 .object();
         m_agents.push_back(std::make_unique<test::AgentProcess>(
             std::map<QString, QString>{{u"SB_CP_ENDPOINT"_s, m_fixture.url().toString()},

@@ -160,15 +160,40 @@ class LastUnnamedStores(UpgradeTest):
                 self.migrate_and_compare(failing=[request])
                 self.assert_failed(request)
 
-    def test_rest_of_partly_ended_set_is_stopped(self):
-        rejected, *rest = self.sql("""SELECT id FROM access_requests WHERE set_id = (
+    def pending_set(self):
+        """Loads the dump again, and returns the first member of a pending set of changes and the others."""
+        self.load(DUMPS / "0.10.0.sql")
+        first, *rest = self.sql("""SELECT id FROM access_requests WHERE set_id = (
             SELECT set_id FROM access_requests WHERE status = 'pending' AND type = 'patch' GROUP BY 1 HAVING count(set_id) > 1 LIMIT 1)""").split()
         self.assertTrue(rest)
-        self.sql(f"UPDATE access_requests SET status = 'rejected', finished_at = now() WHERE id = '{rejected}'")
-        self.migrate_and_compare(failing=rest)
-        for member in rest:
-            self.assertEqual(self.sql(f"""SELECT status, reject_reason, (SELECT count(encrypted_value) FROM secret_wraps WHERE request_id = r.id)
-                                          FROM access_requests r WHERE id = '{member}'"""), "rejected|Another request in the set was rejected.|0")
+        return first, rest
+
+    def assert_upgrade_stops(self, members, status, reason=""):
+        self.migrate_and_compare(failing=members)
+        for member in members:
+            self.assertEqual(self.sql(f"""SELECT status, coalesce(reject_reason, failure_reason),
+                                                 (SELECT count(encrypted_value) FROM secret_wraps WHERE request_id = r.id)
+                                          FROM access_requests r WHERE id = '{member}'"""), f"{status}|{reason}|0")
+
+    def test_rest_of_partly_ended_set_is_stopped(self):
+        for status, ending in (("rejected", "was rejected"), ("expired", "expired"), ("failed", "failed")):
+            with self.subTest(status):
+                ended, rest = self.pending_set()
+                self.sql(f"UPDATE access_requests SET status = '{status}', finished_at = now() WHERE id = '{ended}'")
+                self.assert_upgrade_stops(rest, status, f"Another request in the set {ending}.")
+
+    def test_rest_of_approved_set_is_withdrawn(self):
+        withdrawn, rest = self.pending_set()
+        self.sql(f"""UPDATE access_requests SET status = 'approved' WHERE set_id = (SELECT set_id FROM access_requests WHERE id = '{withdrawn}');
+                     UPDATE access_requests SET status = 'cancelled', finished_at = now() WHERE id = '{withdrawn}'""")
+        self.assert_upgrade_stops(rest, "cancelled")
+
+    def test_set_is_withdrawn_if_member_was_replaced_by_request_outside_it(self):
+        replaced, rest = self.pending_set()
+        self.sql(f"""UPDATE access_requests SET status = 'cancelled', finished_at = now(), corrected_by_id = (
+                         SELECT id FROM access_requests WHERE set_id IS NULL AND corrects_id IS NULL LIMIT 1)
+                     WHERE id = '{replaced}'""")
+        self.assert_upgrade_stops(rest, "cancelled")
 
 
 if __name__ == "__main__":

@@ -337,7 +337,7 @@ void TestRevokedWhileWaiting::addFollowUps()
     add("POST", "/api/v1/requests/{id}/undo",
         prepared(m_fixture->submitPatch(),
                  "UPDATE access_requests SET status = 'executed', finished_at = now(), "
-                 "target_provider_type = 'vault', "
+                 "target_provider_type = 'vault', cluster_name = 'eu', "
                  "version_before = '1', version_after = '2' WHERE id = $id"),
         {{u"justification"_s, u"back"_s}});
     add("POST", "/api/v1/requests/{id}/emergency",

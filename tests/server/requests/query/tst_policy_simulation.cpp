@@ -98,7 +98,9 @@ void TestPolicySimulation::reportsMatchingPolicyAndWorkflow()
              u"match-all (system default)"_s);
     QCOMPARE(patch.value("workflow"_L1).toObject().value("name"_L1).toString(), u"standard"_s);
     QCOMPARE(patch.value("location"_L1).toObject(),
-             (QJsonObject{{u"provider_type"_s, u"file"_s}, {u"effective_ref"_s, u"app/db"_s}}));
+             (QJsonObject{{u"provider_type"_s, u"file"_s},
+                          {u"cluster_name"_s, u"default"_s},
+                          {u"effective_ref"_s, u"app/db"_s}}));
     const QJsonObject mismatch = patch.value("considered"_L1)
                                      .toArray()
                                      .at(1)

@@ -187,35 +187,6 @@ private Q_SLOTS:
         QTRY_COMPARE(m_broker->statuses(ids), u"approved approved"_s);
     }
 
-    void sweeperEndsRestOfSetIfOlderServerEndedOneMember_data()
-    {
-        QTest::addColumn<QString>("status");
-        QTest::addColumn<bool>("isApproved");
-        QTest::newRow("rejected") << u"rejected"_s << false;
-        QTest::newRow("expired") << u"expired"_s << false;
-        QTest::newRow("failed") << u"failed"_s << false;
-        QTest::newRow("withdrawn while scheduled") << u"cancelled"_s << true;
-    }
-
-    void sweeperEndsRestOfSetIfOlderServerEndedOneMember()
-    {
-        QFETCH(const QString, status);
-        QFETCH(const bool, isApproved);
-        const QStringList ids = isApproved ? m_broker->submitApprovedSet(twoSecrets, tomorrow())
-                                           : m_broker->submitSet(twoSecrets);
-        m_broker->update(ids[0], "status = '" + status.toLatin1() + "'");
-        QTRY_COMPARE(m_broker->statuses({ids[1]}), status);
-    }
-
-    void setIsCancelledIfMemberIsReplacedByRequestOutsideSet()
-    {
-        const QStringList ids = m_broker->submitSet(twoSecrets);
-        const QString outside = m_broker->submitId(changeOf(twoSecrets[0]));
-        m_broker->update(ids[0],
-                         "status = 'cancelled', corrected_by_id = '" + outside.toLatin1() + "'");
-        QTRY_COMPARE(m_broker->statuses({ids[1]}), u"cancelled"_s);
-    }
-
     void disablingTheRequesterStopsEveryMember()
     {
         SetBroker broker;
