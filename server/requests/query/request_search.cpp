@@ -191,12 +191,13 @@ Conditions conditionsOf(const Reach &reach)
     return all;
 }
 
-/// The text that a word search matches against. If a request has no store yet, a search can't
-/// resolve the secret's name to a store, so the text includes the full secret name instead.
+/// The text that a word search matches against. A search can't resolve a secret's name if the
+/// request has no store, or one that awaits its agent, so the text then includes the full name.
 const QString textOfRequest = searchedText(u"?"_s, u"?"_s, uR"(
     lower(concat_ws(' ', concat_ws('/', r.kv_mount, r.effective_ref), r.cluster_name, r.target_keys, r.justification,
-                    CASE WHEN r.store_id IS NULL THEN concat(r.target_provider_type, '/', r.cluster_name, ':', r.kv_mount || '//',
-                                                             replace(replace(r.effective_ref, '%', '%25'), ':', '%3A')) END,
+                    CASE WHEN r.store_id IS NULL OR r.store_id = ANY (ARRAY(SELECT id FROM stores WHERE awaits_agent))
+                         THEN concat(r.target_provider_type, '/', r.cluster_name, ':', r.kv_mount || '//',
+                                     replace(replace(r.effective_ref, '%', '%25'), ':', '%3A')) END,
                     CASE WHEN r.target_provider_type = 'vault-db' THEN (
                         SELECT string_agg(d.username, ' ') FROM database_users d WHERE d.request_id = r.id OR d.access_id = r.id) END,
                     (SELECT u.display_name || ' ' || u.email FROM users u WHERE u.id = r.requester_id))))"_s);

@@ -292,7 +292,8 @@ private Q_SLOTS:
         SecretFixture fixture;
         addThreeStores(fixture);
         QMap<QString, QString> ids;
-        // No store has the last name.
+        // The last store has no agent yet.
+        fixture.sql(test::awaitingStore("asia", "vault"));
         for (const QString &store : {u"eu"_s, u"us"_s, u"asia"_s}) {
             const QJsonValue made = fixture.submit(SecretFixture::readOf(
                 store == "asia"_L1 ? u"a:b"_s : u"shop/db"_s, {}, inStoreCalled(store)));
