@@ -331,7 +331,12 @@ void TestEvents::revokedGrantStopsEventDelivery()
     (void)fixture.submitRead(R"(["K"])");
     QVERIFY(!reader.next(3000));
     QCOMPARE(grantThroughApi(fixture, "approver"), 201);
-    QVERIFY(receivesEventFor(reader, fixture.submitRead(R"(["K"])")));
+    const QString id = fixture.submitRead(R"(["K"])");
+    auto event = reader.next();
+    while (event && !event->data.contains("request_id"_L1))
+        event = reader.next();
+    QVERIFY(event);
+    QCOMPARE(event->data.value("request_id"_L1).toString(), id);
 }
 
 void TestEvents::listenersFromOtherTeamsAddNoDatabaseRoundTrips()
