@@ -70,7 +70,8 @@ class UpgradeWithPendingWork(DatabaseTest):
 
     def discovered_stores(self):
         """Releases before 0.4.0 have no such table, and their stores get no discoveries by themselves."""
-        return self.sql("SELECT to_regclass('stores')") and self.sql("SELECT provider_type, name FROM stores WHERE auto_discover ORDER BY 1, 2")
+        return self.sql("SELECT to_regclass('stores')") and self.sql(
+            "SELECT provider_type, coalesce(nullif(name, ''), 'default') FROM stores WHERE auto_discover ORDER BY 1, 2")
 
     def assert_requests_go_on(self, facts, mails):
         self.assertRegex(mails, r"approver@example.org: .* wants to change (.*pending|[23] secrets|or delete 4 secrets)")
@@ -176,7 +177,9 @@ class UpgradeWithPendingWork(DatabaseTest):
         # A file's change time can't be set, and would otherwise count as a change after the submission.
         self.sql(f"UPDATE access_requests SET created_at = now() WHERE id = '{facts['removal']}'")
         mails = self.upgrade()
-        self.assertRegex(mails, r"developer@example.org: .* commented on your request to change file:pending")
+        # These releases had no store for the files, so the one that the upgrade adds still awaits its agent.
+        name = "file/default:pending" if version in ("0.3.0", "0.4.0") else "file:pending"
+        self.assertRegex(mails, rf"developer@example.org: .* commented on your request to change {name}")
         self.assertRegex(mails, r"approver@example.org: .*withdrawn.* was withdrawn")
 
         agent = self.assert_requests_go_on(facts, mails)
