@@ -160,7 +160,7 @@ Result<void> checkFitsAwsForm(const StoredSecret &before, const SecretBytes &val
     // Don't turn a text secret into a binary one. Applications read either SecretString or
     // SecretBinary, and would find nothing after the switch.
     if (isBinary && !isBinaryInAws(before)) {
-        if (codec::fileTextFrom(viewOf(value)))
+        if (codec::looksLikeUtf16(value.view()) || codec::fileTextFrom(viewOf(value)))
             return refusal(u"The new value is UTF-16 text."_s,
                            u"Save the file as UTF-8 and request the change again."_s);
         if (before.exists)

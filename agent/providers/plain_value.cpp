@@ -4,7 +4,11 @@
 #include "shared/codec/file_text.h"
 #include "shared/codec/json_fault.h"
 #include "shared/codec/object_members.h"
+#include "shared/codec/value_hints.h"
 #include "shared/core/base64_text.h"
+
+#include <algorithm>
+#include <iterator>
 
 #include <QRegularExpression>
 
@@ -17,9 +21,24 @@ using core::SecretBytes;
 
 namespace {
 
+/// Dropping the zero bytes of UTF-16 leaves its ASCII characters, which are enough to spot JSON.
+bool looksLikeJsonInUtf16(const SecretBytes &bytes)
+{
+    if (!codec::looksLikeUtf16(bytes.view()))
+        return false;
+    QByteArray narrow;
+    narrow.reserve(static_cast<qsizetype>(bytes.size()));
+    std::ranges::remove_copy(bytes.view(), std::back_inserter(narrow), '\0');
+    const bool isJson = codec::looksLikeJsonObject(narrow);
+    core::wipe(narrow);
+    return isJson;
+}
+
 QString jsonErrorOf(const SecretBytes &bytes, QString parserMessage)
 {
     const auto text = codec::fileTextFrom(viewOf(bytes));
+    if (!text && looksLikeJsonInUtf16(bytes))
+        return u"it must be UTF-8, not UTF-16"_s;
     if (!codec::looksLikeJsonObject(viewOf(text ? text->utf8 : bytes)))
         return {};
     if (text && text->form.mark)

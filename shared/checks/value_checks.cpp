@@ -38,14 +38,6 @@ std::string_view trimmed(std::string_view text, std::string_view characters)
     return text.substr(first, text.find_last_not_of(characters) - first + 1);
 }
 
-/// A byte order mark isn't enough, because a random key can start with one by chance. So at least
-/// half of the characters must also have a zero byte, as Latin-1 characters do in UTF-16.
-bool isUtf16(std::string_view bytes)
-{
-    return (bytes.starts_with("\xff\xfe") || bytes.starts_with("\xfe\xff")) &&
-           bytes.size() % 2 == 0 && std::ranges::count(bytes, '\0') * 4 >= std::ssize(bytes) - 2;
-}
-
 bool isPlaceholder(std::string_view text)
 {
     constexpr std::size_t maxLength = 64;
@@ -160,7 +152,7 @@ CheckResult inspect(const core::SecretBytes &value)
     CheckResult result;
     if (value.isEmpty())
         result.set(Trait::Empty);
-    else if (isUtf16(value.view()))
+    else if (codec::looksLikeUtf16(value.view()))
         result.set(Trait::Utf16);
     else if (!codec::isPlainText(value.view()))
         result.set(Trait::Binary);

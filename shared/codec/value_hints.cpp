@@ -35,6 +35,28 @@ bool isPlainText(std::string_view bytes)
     return isText;
 }
 
+bool looksLikeUtf16(std::string_view bytes)
+{
+    if (bytes.size() % 2 != 0)
+        return false;
+    // A byte order mark isn't enough, because a random key can start with one by chance. So at
+    // least half of the characters must also have a zero byte, as Latin-1 characters do in UTF-16.
+    if (bytes.starts_with("\xff\xfe") || bytes.starts_with("\xfe\xff"))
+        return std::ranges::count(bytes, '\0') * 4 >= std::ssize(bytes) - 2;
+    // Without a mark, at least half of them must be ASCII text in the same byte order.
+    const auto isMostlyAscii = [bytes](std::size_t zeroAt) {
+        std::size_t count = 0;
+        for (std::size_t at = 0; at < bytes.size(); at += 2) {
+            const char c = bytes[at + 1 - zeroAt];
+            const bool isText = (c >= ' ' && c <= '~') || c == '\t' || c == '\r' || c == '\n';
+            if (isText && bytes[at + zeroAt] == '\0')
+                ++count;
+        }
+        return count >= 2 && count * 4 >= bytes.size();
+    };
+    return isMostlyAscii(0) || isMostlyAscii(1);
+}
+
 bool hasBlankEdge(std::string_view utf8)
 {
     constexpr std::size_t maxCharacterLength = 4;

@@ -3,7 +3,6 @@
 #include "shared/codec/plain_bytes.h"
 #include "shared/core/duration_text.h"
 #include "shared/core/nearest_word.h"
-#include "shared/core/private_file.h"
 #include "shared/core/setting_quotes.h"
 #include "shared/core/wording.h"
 
@@ -214,19 +213,18 @@ core::SecretBytes SettingSource::secretInVariable(const QString &name)
 core::SecretBytes SettingSource::secretFromFile(const QString &name, const QString &path)
 {
     const QString fileVariable = name + u"_FILE"_s;
-    const auto content = core::readPrivateFile(path);
-    if (!content) {
-        addProblem(fileVariable, u"cannot be used. "_s + content.error().message);
+    auto secret = codec::readSecretFile(path);
+    if (!secret) {
+        addProblem(fileVariable, u"cannot be used. "_s + secret.error().message);
         return {};
     }
-    if (content->size() > largestSecretFile) {
+    if (secret->size() > largestSecretFile) {
         addProblem(fileVariable, u"must point to a file no larger than 64 KiB"_s);
         return {};
     }
-    core::SecretBytes secret = codec::secretIn(viewOf(*content));
-    if (secret.isEmpty())
+    if (secret->isEmpty())
         addProblem(fileVariable, u"must not point to an empty file"_s);
-    return secret;
+    return std::move(*secret);
 }
 
 void SettingSource::addProblem(const QString &name, const QString &what)

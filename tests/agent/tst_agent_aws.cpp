@@ -202,6 +202,7 @@ private Q_SLOTS:
         QCOMPARE(m_aws.content(u"new/text"_s), "abc"_ba);
         QVERIFY(!m_aws.isBinary(u"new/text"_s));
         QVERIFY(patch(u"new/bytes"_s, m_utf16, m_whole).error.contains("UTF-16"_L1));
+        QVERIFY(patch(u"new/bytes"_s, m_utf16.mid(2), m_whole).error.contains("UTF-16"_L1));
         QVERIFY(patch(u"new/bytes"_s, m_bytes).note.contains("SecretBinary"_L1));
         QCOMPARE(m_aws.content(u"new/bytes"_s), m_bytes);
         QVERIFY(m_aws.isBinary(u"new/bytes"_s));

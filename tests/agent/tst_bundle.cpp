@@ -45,6 +45,10 @@ private Q_SLOTS:
         QTest::newRow("duplicate") << "{\"canary\":1,\"canary\":2}"_ba << u"duplicate key"_s;
         QTest::newRow("byte order mark")
             << "\xef\xbb\xbf{\"A\":1}"_ba << u"it must be UTF-8 without a byte order mark"_s;
+        const QString notUtf8 = u"it must be UTF-8, not UTF-16"_s;
+        QTest::newRow("UTF-16 LE without a mark") << "{\0A\0:\0x\0}\0"_ba << notUtf8;
+        QTest::newRow("UTF-16 BE without a mark") << "\0{\0A\0:\0x\0}"_ba << notUtf8;
+        QTest::newRow("other text in UTF-16") << "a\0b\0"_ba << QString();
         for (const char *other :
              {"{\"A\":1}", " ", "{", "{SSHA}abc", "{3f2504e0-4f89}", "{{env:A}}", "{x:9!q", "[1,]"})
             QTest::newRow(other) << QByteArray(other) << QString();

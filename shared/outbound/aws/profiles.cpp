@@ -87,8 +87,11 @@ Result<void> readConfig(const QString &path, const QString &section, Profile &pr
     if (!file.open(QIODevice::ReadOnly))
         return unreadable(path + u": "_s + file.errorString());
     QByteArray bytes = file.read(largestProfiles);
+    const auto checked = codec::checkEncoding(bytes, path);
     const SecretBytes content = codec::plainBytes(bytes);
     core::wipe(bytes);
+    if (!checked)
+        return unreadable(checked.error().message);
     readSection(content.view(), section, profile);
     if (profile.secret(secretKey).isEmpty())
         return {};
@@ -120,6 +123,8 @@ Result<Profile> profileFrom(const ProfileFiles &files, const QString &name)
     const auto content = core::readPrivateFile(files.credentials);
     if (!content)
         return unreadable(content.error().message);
+    if (const auto checked = codec::checkEncoding(viewOf(*content), files.credentials); !checked)
+        return unreadable(checked.error().message);
     readSection(codec::plainBytes(viewOf(*content)).view(), name, profile);
     return profile;
 }

@@ -3,7 +3,6 @@
 #include "shared/codec/json_writer.h"
 #include "shared/codec/plain_bytes.h"
 #include "shared/core/clock.h"
-#include "shared/core/private_file.h"
 #include "shared/core/timestamp_text.h"
 #include "shared/outbound/vault/refusal.h"
 
@@ -159,13 +158,13 @@ void Session::readFile()
 {
     if (m_credentials.tokenFile.isEmpty())
         return;
-    const auto content = core::readPrivateFile(m_credentials.tokenFile);
+    auto content = codec::readSecretFile(m_credentials.tokenFile);
     const QString problem = content ? QString() : content.error().message;
     if (!problem.isEmpty() && problem != m_fileProblem)
         qCWarning(vaultLog, "%sTOKEN_FILE cannot be reloaded: %s",
                   qPrintable(m_credentials.settings), qPrintable(problem));
     m_fileProblem = problem;
-    SecretBytes token = content ? codec::secretIn(viewOf(*content)) : SecretBytes();
+    SecretBytes token = content ? std::move(*content) : SecretBytes();
     if (token.isEmpty() || token.view() == m_token.view())
         return;
     m_token = std::move(token);
@@ -179,12 +178,12 @@ Result<Call> Session::loginCall() const
     if (!m_credentials.appRoleId.isEmpty()) {
         SecretBytes id = m_credentials.appRoleSecretId.clone();
         if (!m_credentials.appRoleSecretIdFile.isEmpty()) {
-            auto content = core::readPrivateFile(m_credentials.appRoleSecretIdFile);
+            auto content = codec::readSecretFile(m_credentials.appRoleSecretIdFile);
             if (!content)
                 return failure(ErrorCode::StoreDown,
                                u"%1APPROLE_SECRET_ID_FILE cannot be read: %2"_s.arg(
                                    m_credentials.settings, content.error().message));
-            id = codec::secretIn(viewOf(*content));
+            id = std::move(*content);
         }
         json.field(u"role_id", m_credentials.appRoleId);
         if (!id.isEmpty())

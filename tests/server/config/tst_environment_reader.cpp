@@ -372,6 +372,22 @@ private Q_SLOTS:
         QCOMPARE(viewOf(hooks.config.notifications.webhookSecret), key);
     }
 
+    void utf16WithoutAMarkIsRejectedButABinaryKeyIsNot()
+    {
+        const QTemporaryDir dir;
+        const QString name = u"SB_WEBHOOK_SECRET_FILE"_s;
+        for (const QByteArray &character : {"k\0"_ba, "\0k"_ba}) {
+            const QString problem =
+                readOne(name, writeFile(dir, character.repeated(40))).problems.value(0);
+            QVERIFY2(problem.startsWith(name) && problem.endsWith(u"Save it as UTF-8."_s),
+                     qPrintable(problem));
+        }
+        const QByteArray key = "k\0k\0"_ba + QByteArray(36, '\x9c');
+        const EnvironmentReading reading = readOne(name, writeFile(dir, key));
+        QCOMPARE(reading.problems, QStringList());
+        QCOMPARE(viewOf(reading.config.notifications.webhookSecret), key);
+    }
+
     /// A shell that reads a file from Windows adds carriage returns.
     void whiteSpaceAroundAValueDoesNotMatter()
     {

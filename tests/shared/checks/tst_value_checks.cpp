@@ -67,6 +67,11 @@ void addTextRows()
     row("binary", QByteArray("\xff\x00", 2), "binary");
     row("UTF-16", QByteArray("\xff\xfex\0", 4), "utf16!");
     row("UTF-16, big endian", QByteArray("\xfe\xff\0x\0y", 6), "utf16!");
+    row("UTF-16 without a mark", QByteArray("x\0y\0", 4), "utf16!");
+    row("UTF-16 without a mark, big endian", QByteArray("\0x\0y", 4), "utf16!");
+    row("key that starts like UTF-16 without a mark", QByteArray("x\0y\0", 4) + QByteArray(28, 'k'),
+        "binary");
+    row("zeros", QByteArray(32, '\0'), "binary");
     row("key that starts like UTF-16", "\xff\xfe" + QByteArray(30, 'k'), "binary");
     row("line feed", "x\n", "trailing_line_break!");
     row("two line feeds", "x\n\n", "trailing_line_break!");

@@ -83,6 +83,18 @@ private Q_SLOTS:
         }
     }
 
+    void utf16WithoutAMarkIsRejected()
+    {
+        for (const QString &name : {u"config"_s, u"credentials"_s}) {
+            cleanup();
+            write(name, "[\0p\0]\0\n\0"_ba);
+            const auto found = credentialsFrom(settingsFor(u"p"_s));
+            QVERIFY(!found);
+            QVERIFY2(found.error().message.contains(u"Save it as UTF-8."_s),
+                     qPrintable(found.error().message));
+        }
+    }
+
     void credentialsFileOverridesConfigFile()
     {
         write(u"config"_s, "# of the team\n[default]\nregion = us-east-1\n\n[profile \"pay\"]\r\n"

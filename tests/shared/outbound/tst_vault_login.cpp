@@ -67,6 +67,15 @@ class TestVaultLogin : public QObject
 
 private Q_SLOTS:
 
+    void secretIdInUtf16WithoutAMarkIsNotSent()
+    {
+        RoleLogin login;
+        login.setSecretId(QByteArray("i\0d\0", 4));
+        const QString fault = login.fault();
+        QVERIFY2(fault.contains(u"Save it as UTF-8."_s), qPrintable(fault));
+        QVERIFY(login.tries.isEmpty());
+    }
+
     void rejectedSecretIdBacksOffToAvoidLockout()
     {
         RoleLogin login;
