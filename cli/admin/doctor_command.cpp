@@ -423,7 +423,7 @@ void checkLint(Report &report, Session &session, const QJsonValue &me)
             const auto finding = parsed<api::LintFinding>(each.toObject());
             if (finding.code == api::LintCode::NoTargets)
                 report.warn(u"targets"_s, finding.detail);
-            if (finding.code != api::LintCode::QuorumTooLarge)
+            if (!finding.isShortage())
                 continue;
             areEnough = false;
             report.warn(what, areNotes ? finding.detail

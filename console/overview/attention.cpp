@@ -54,6 +54,8 @@ Attention lineOfFinding(const api::LintFinding &finding)
         title = tr("Rule %1 never applies");
     else if (finding.code == api::LintCode::QuorumTooLarge)
         title = tr("Rule %1 has too few approvers");
+    else if (finding.code == api::LintCode::NoEmergencyApprover)
+        title = tr("Rule %1 has no emergency approver");
     const bool hasRule = !finding.policyId.isNull();
     return {.name = u"finding"_s,
             .icon = u"down"_s,

@@ -8,6 +8,7 @@
 namespace sb::domain {
 
 using namespace Qt::StringLiterals;
+using api::LintCode;
 
 namespace {
 
@@ -57,23 +58,26 @@ QString listAreas(const RuleSet &rules, const std::vector<Area> &areas,
 
 } // namespace
 
-QStringList lintApprovers(const PolicyVoters &voters)
+std::vector<ApproverShortage> lintApprovers(const PolicyVoters &voters)
 {
     if (voters.areas().empty())
         return {};
     const api::Workflow &workflow = voters.workflow();
     const api::ApproverGroups groups = api::groupsOf(workflow);
-    QStringList texts;
-    if (const auto few = tooFewEverywhere(voters))
-        texts.append(groups.size() > 1
-                         ? shortageOf(groups, *few)
-                         : quorumText(workflow.minApprovers, static_cast<int>(few->size())));
+    std::vector<ApproverShortage> shortages;
+    if (const auto few = tooFewEverywhere(voters)) {
+        const QString text = groups.size() > 1
+                                 ? shortageOf(groups, *few)
+                                 : quorumText(workflow.minApprovers, static_cast<int>(few->size()));
+        shortages.push_back({.code = LintCode::QuorumTooLarge, .text = text});
+    }
     if (voters.lacksEmergencyRoleIn(voters.areas()))
-        texts.append(noEmergencyRoleText(workflow));
-    return texts;
+        shortages.push_back(
+            {.code = LintCode::NoEmergencyApprover, .text = noEmergencyRoleText(workflow)});
+    return shortages;
 }
 
-QStringList localShortagesOf(const RuleSet &rules, PolicyVoters voters)
+std::vector<ApproverShortage> localShortagesOf(const RuleSet &rules, PolicyVoters voters)
 {
     const api::Workflow &workflow = voters.workflow();
     const bool isAllShort = tooFewEverywhere(voters).has_value();
@@ -86,15 +90,18 @@ QStringList localShortagesOf(const RuleSet &rules, PolicyVoters voters)
         return !isAllUnheld && voters.lacksEmergencyRoleIn({&area, 1});
     });
     const QString name = core::quoted(voters.policy().name);
-    QStringList texts;
+    std::vector<ApproverShortage> shortages;
     if (!tooFew.isEmpty())
-        texts.append(u"Too few people can approve %1, where the rule %2 requires %3."_s.arg(
-            tooFew, name, api::needsText(workflow)));
+        shortages.push_back(
+            {.code = LintCode::QuorumTooLarge,
+             .text = u"Too few people can approve %1, where the rule %2 requires %3."_s.arg(
+                 tooFew, name, api::needsText(workflow))});
     if (!unheld.isEmpty())
-        texts.append(
-            u"No one can give emergency approval %1, where the rule %2 requires the role %3."_s.arg(
-                unheld, name, core::quoted(workflow.emergencyRoleName)));
-    return texts;
+        shortages.push_back(
+            {.code = LintCode::NoEmergencyApprover,
+             .text = u"No one can give emergency approval %1, where the rule %2 requires the "
+                     u"role %3."_s.arg(unheld, name, core::quoted(workflow.emergencyRoleName))});
+    return shortages;
 }
 
 QStringList singleApproversOf(const PolicyVoters &voters)
@@ -112,8 +119,7 @@ QStringList singleApproversOf(const PolicyVoters &voters)
                                  ? u" for the role %1"_s.arg(core::quoted(groups[at].roleName))
                                  : QString();
         texts.append(u"Only %1 can approve requests%2 under the rule %3, so requests will be "
-                     u"delayed whenever "
-                     u"that person is away. Add a second approver."_s.arg(
+                     u"delayed whenever that person is away. Add a second approver."_s.arg(
                          std::ranges::find_if(people, isIn)->name, role,
                          core::quoted(voters.policy().name)));
     }

@@ -113,8 +113,8 @@ public:
         for (const LiveRule &rule : m_rules) {
             if (!rule.workflow)
                 continue;
-            for (const QString &text : localShortagesOf(m_input, votersOf(rule)))
-                report(LintCode::QuorumTooLarge, rule, text);
+            for (const auto &[code, text] : localShortagesOf(m_input, votersOf(rule)))
+                report(code, rule, text);
         }
         return std::move(m_findings);
     }
@@ -231,8 +231,8 @@ private:
     {
         if (m_input.subjects && !m_input.subjects->contains(rule.policy->id))
             return;
-        for (const QString &text : lintApprovers(votersOf(rule)))
-            report(LintCode::QuorumTooLarge, rule, text);
+        for (const auto &[code, text] : lintApprovers(votersOf(rule)))
+            report(code, rule, text);
     }
 
     void checkDatabaseUsers(const LiveRule &rule)

@@ -149,7 +149,7 @@ WrittenWorkflow WorkflowAdmin::written(Transaction &tx, const QUuid &id) const
         written.warnings.push_back({.code = api::LintCode::ChannelNotServed, .detail = fault});
     for (const QString &channel : storage::goneChannels::resume(tx, written.notificationChannels))
         written.warnings.push_back(
-            {.code = api::LintCode::ChannelNotServed, .detail = domain::resumedText(channel)});
+            {.code = api::LintCode::ChannelResumed, .detail = domain::resumedText(channel)});
     return written;
 }
 

@@ -294,12 +294,13 @@ Result<ChangedEnvironment> EnvironmentAdmin::setType(const domain::CallContext &
 api::WrittenEnvironment EnvironmentAdmin::withSavedWatch(Transaction &tx,
                                                          Environment environment) const
 {
-    QStringList faults = domain::validateChannels(channelsOf(environment), m_means);
-    for (const QString &channel : storage::goneChannels::resume(tx, channelsOf(environment)))
-        faults.append(domain::resumedText(channel));
+    const auto channels = channelsOf(environment);
     api::WrittenEnvironment written{std::move(environment), {}};
-    for (const QString &fault : std::as_const(faults))
+    for (const QString &fault : domain::validateChannels(channels, m_means))
         written.warnings.push_back({.code = api::LintCode::ChannelNotServed, .detail = fault});
+    for (const QString &channel : storage::goneChannels::resume(tx, channels))
+        written.warnings.push_back(
+            {.code = api::LintCode::ChannelResumed, .detail = domain::resumedText(channel)});
     return written;
 }
 

@@ -65,8 +65,7 @@ enum class LintCode {
     /// Higher-ranked rules match everything that this rule matches, or a higher-ranked but weaker
     /// rule takes precedence in part of production.
     Shadowed,
-    /// The workflow needs more votes than there are eligible users, or has an emergency role
-    /// without holders.
+    /// The workflow needs more votes than there are eligible users.
     QuorumTooLarge,
     /// The prefix has no trailing slash, so it also matches other names that start with it.
     PrefixWithoutSlash,
@@ -98,9 +97,13 @@ enum class LintCode {
     WidenedByDefaultMount,
     /// A grant gives more or less access than it appears to.
     MisleadingGrant,
+    /// Nobody holds the workflow's emergency role for the rule's requests.
+    NoEmergencyApprover,
+    /// Saving resumed a channel that was paused because its receiver was gone.
+    ChannelResumed,
 };
 
-constexpr EnumNames<LintCode, 17> enumNames(LintCode)
+constexpr EnumNames<LintCode, 19> enumNames(LintCode)
 {
     return {{{LintCode::NeverMatches, u"never_matches"},
              {LintCode::Shadowed, u"shadowed"},
@@ -118,7 +121,9 @@ constexpr EnumNames<LintCode, 17> enumNames(LintCode)
              {LintCode::SingleApprover, u"single_approver"},
              {LintCode::NoChannels, u"no_channels"},
              {LintCode::WidenedByDefaultMount, u"widened_by_default_mount"},
-             {LintCode::MisleadingGrant, u"misleading_grant"}}};
+             {LintCode::MisleadingGrant, u"misleading_grant"},
+             {LintCode::NoEmergencyApprover, u"no_emergency_approver"},
+             {LintCode::ChannelResumed, u"channel_resumed"}}};
 }
 
 struct LintFinding
@@ -143,6 +148,12 @@ struct LintFinding
     Selector suggestedCondition = {};
 
     bool operator==(const LintFinding &) const = default;
+
+    /// True if too few people can approve, either by voting or in an emergency.
+    [[nodiscard]] bool isShortage() const
+    {
+        return code == LintCode::QuorumTooLarge || code == LintCode::NoEmergencyApprover;
+    }
 
     static constexpr auto fields()
     {

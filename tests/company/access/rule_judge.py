@@ -6,6 +6,7 @@ from access.judges import read_report, require, has_line
 from access.model import APPROVE, KNOWN_SECRETS, ON_CALL, REQUEST, SCOPES
 from access.trials import CHANGE, READ, Trials, Way
 
+SHORTAGES = ("quorum_too_large", "no_emergency_approver")
 ROW_OF_EFFECT = re.compile(r"(?P<secrets>\d+) secrets? gets? (?P<verdict>[\w ]+): (?:\w+:)?(?P<folder>[\w/]*)(?P<words>.*)")
 # A weaker row that also gets stricter, or has different approvers.
 SUMMARY_OF_ROW = re.compile(r"Rules (?P<verdict>change|get WEAKER) for (?:\w+:)?(?P<folder>[\w/]*).*? \((?P<secrets>\d+) secrets?\)\.(?P<words>.*)")
@@ -44,12 +45,12 @@ def judge(scene, rows):
         own_findings, own_notes = ([each for each in some if each.get("policy_id") == rule_id] for some in (findings, notes))
         lint_knows_reach(scene, rule, own_findings, own_notes)
         if decided := trials.decided_by(rule["name"]):
-            shortages = [each["detail"] for each in own_findings if each["code"] == "quorum_too_large"]
+            shortages = [each["detail"] for each in own_findings if each["code"] in SHORTAGES]
             lint_knows_shortages(rule["name"], decided, shortages)
             if not shortages:
                 notes_know_shortages(rule["name"], decided, own_notes)
             approvers_are_true(scene, rule, decided)
-    doctor_agrees(scene, [each for each in findings + notes if each["code"] == "quorum_too_large"])
+    doctor_agrees(scene, [each for each in findings + notes if each["code"] in SHORTAGES])
     for project in trials.projects:
         report_is_true(scene, rows, project)
 

@@ -259,7 +259,7 @@ private Q_SLOTS:
         LintInput urgent = world({rule(1, app, strict)});
         urgent.workflows[0].emergencyRoleId = leadRole;
         urgent.voters.push_back(voter(4, {{u"secret_ref_prefix"_s, u"bank/"_s}}, leadRole, {}));
-        row("the emergency role is held elsewhere", urgent, {u"quorum_too_large:1"_s});
+        row("the emergency role is held elsewhere", urgent, {u"no_emergency_approver:1"_s});
         urgent.voters.push_back(voter(5, app, leadRole, {}));
         row("the emergency role is held", urgent, {});
 

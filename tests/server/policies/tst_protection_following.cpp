@@ -79,7 +79,8 @@ public:
     {
         QStringList texts;
         for (const QJsonValue &finding : read(u"/policies/lint"_s).toArray()) {
-            if (finding[u"code"] != u"quorum_too_large"_s)
+            if (finding[u"code"] != u"quorum_too_large"_s &&
+                finding[u"code"] != u"no_emergency_approver"_s)
                 texts.append(finding[u"detail"].toString());
         }
         return texts.join(u'\n');

@@ -155,7 +155,9 @@ void TestEnvironmentWatch::warnsAboutUndeliverableChannels()
         put(R"({"notification_channels":["email:a@example.org"]})").body.contains("SB_SMTP_URL"));
     QVERIFY(!put(everything).body.contains("will not receive notifications"));
     m_fixture->sql("INSERT INTO gone_channels VALUES ('slack:https://hooks.example.org/T1/token')");
-    QVERIFY(put("{}").body.contains("They will now resume"));
+    const QByteArray resumed = put("{}").body;
+    QVERIFY(resumed.contains("They will now resume"));
+    QVERIFY(resumed.contains(R"("channel_resumed")"));
     QCOMPARE(m_fixture->count("gone_channels"), 0);
 }
 
