@@ -7,9 +7,8 @@
 
 namespace sb::cli {
 
-/// Prints `sentence` at a terminal. A pipe gets
-/// `pipedText` if set and `result` otherwise. With -o json, prints an object with `result` and,
-/// unless it's empty, `id`. Returns `done`.
+/// Prints `sentence` at a terminal. A pipe gets `pipedText` if set and `result` otherwise. With
+/// -o json, prints an object with `result` and, unless it's empty, `id`. Returns `done`.
 int reportChange(const Session &session, const QString &sentence, const QString &id,
                  const QString &result, const QString &pipedText = {});
 

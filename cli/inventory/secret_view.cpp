@@ -38,7 +38,7 @@ QString deletedOrRestored(const QJsonValue &entry)
     return kind == "undone"_L1 && entry[u"restores_secret"].toBool() ? u"restored"_s : QString();
 }
 
-/// Returns the secret's discovery fields, which this command has to keep showing for compatibility.
+/// Returns the secret's discovery fields, which are among the fixed columns of piped output.
 /// Returns an empty object if the secret is only known from a request.
 QJsonObject discoveredMembers(Session &session, const QString &id)
 {
@@ -54,12 +54,13 @@ std::vector<Column> secretColumns(bool isDiscovered)
     const Column change{u"a change needs"_s, u"change_approval_text"_s, Shown::InPipes};
     const Column read{u"a read needs"_s, u"read_approval_text"_s, Shown::InPipes};
     if (isDiscovered && !terminalWidth()) {
-        std::vector<Column> released = columnsOf<api::DiscoveredSecret>();
-        const QStringList newer{u"secret_name"_s, u"project_name"_s, u"environment_type"_s,
-                                u"change_waits"_s, u"tags"_s};
-        std::erase_if(released, [&](const Column &one) { return newer.contains(one.member); });
-        released.insert(released.end(), {keys, change, read, {u"link"_s, u"url"_s}});
-        return released;
+        // Piped columns are fixed, so they don't include every field.
+        std::vector<Column> piped = columnsOf<api::DiscoveredSecret>();
+        const QStringList omitted{u"secret_name"_s, u"project_name"_s, u"environment_type"_s,
+                                  u"change_waits"_s, u"tags"_s};
+        std::erase_if(piped, [&](const Column &one) { return omitted.contains(one.member); });
+        piped.insert(piped.end(), {keys, change, read, {u"link"_s, u"url"_s}});
+        return piped;
     }
     return {{u"requests need"_s, u"approval_text"_s, Shown::AtTerminal},
             {change.title, u"own_change_text"_s, Shown::AtTerminal},

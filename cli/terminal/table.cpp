@@ -15,8 +15,8 @@ using Widths = std::vector<int>;
 
 constexpr int gap = 2;
 
-/// Returns the text's width as scripts have seen it since version 0.1.0, which counts wide
-/// characters as one.
+/// Returns the text's width in a pipe. The layout of piped columns is fixed, and counts a wide
+/// character as one.
 int charactersOf(const QString &text)
 {
     return static_cast<int>(std::count_if(text.begin(), text.end(), [](QChar c) {

@@ -105,8 +105,7 @@ const QString isReady = uR"(
 /// 2. A job that names an agent goes only to that agent (`isForMe`).
 /// 3. The agent must serve the job's store (`own`, `isStoreOfJob`). If the claim lists stores, only
 ///    those are considered.
-/// 4. The agent must not have paused the store, and the claim must not exclude the store's type. A
-///    pause or an exclusion can be limited to patches (`isForMe`).
+/// 4. The agent must not have paused the store. A pause can be limited to patches (`isForMe`).
 /// 5. The agent must have every ability that the job needs (`isForMe`).
 /// 6. A discovery without a store goes to an agent of the store that the job's type and name
 ///    resolve to. If the job has no name, that is the agent's only store of the type, or the one
