@@ -42,17 +42,25 @@ QString sentenceOf(QString text)
     return text.endsWith(u'.') ? text : text + u'.';
 }
 
+bool isUpgradeAdvice(const core::ErrorDetail &detail)
+{
+    return detail.pointer == contract::upgradeAdvicePointer;
+}
+
 /// Returns the server's message for display. If the error has details, returns those instead,
 /// because they state the same facts while the message uses the API's field names.
 QString serverMessageOf(const ApiError &error)
 {
+    // The advice alone doesn't say what failed, but the message has both.
+    if (std::ranges::all_of(error.error.details, isUpgradeAdvice))
+        return sentenceOf(error.error.message);
     QStringList sentences;
     for (const core::ErrorDetail &detail : error.error.details) {
         const QString name = fieldName(detail.pointer);
         const bool isContinued = !detail.detail.isEmpty() && detail.detail.front().isLower();
         sentences.append(sentenceOf(isContinued ? name + u' ' + detail.detail : detail.detail));
     }
-    return sentences.isEmpty() ? sentenceOf(error.error.message) : sentences.join(u' ');
+    return sentences.join(u' ');
 }
 
 /// Returns a readable message for codes whose server message is too terse.
@@ -133,10 +141,7 @@ QString noResponseText(const ApiError &error)
 QString refusalText(const ApiError &error)
 {
     QString text = meaningOf(error.error.code);
-    const bool hasUpgradeAdvice =
-        std::ranges::any_of(error.error.details, [](const core::ErrorDetail &detail) {
-            return detail.pointer == contract::upgradeAdvicePointer;
-        });
+    const bool hasUpgradeAdvice = std::ranges::any_of(error.error.details, isUpgradeAdvice);
     if (error.error.code == ErrorCode::NotFound && !hasUpgradeAdvice)
         text = tr("Not found. Either it does not exist, or you do not have permission to view it.");
     else if (error.error.code == ErrorCode::MissingPermission)

@@ -9,6 +9,7 @@ import re
 import time
 import unittest
 from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
 
 from harness import DEADLINE_SECONDS, PASSWORD, call, home, sbctl, wait_for
 from released.builds import LAST_RELEASE, programs_of, skip_without
@@ -162,13 +163,15 @@ class MixedServers(DatabaseTest):
         self.assertEqual(self.secret("db"), {"K": "tulip"})
 
     def test_last_released_sbctl_prints_both_versions_for_an_unknown_route(self):
-        """The Argo CD routes only exist if SB_GITOPS_ENABLED is on."""
+        """The path in the server's address makes every route unknown."""
         released = built_release()
         self.install(NEW)
         self.start(NEW)
-        environment = home(f"{self.folder}/admin", SB_SERVER=f"http://127.0.0.1:{self.port}")
-        sbctl("login", "admin@example.org", "--password-stdin", env=environment, programs=released, typed=PASSWORD)
-        refused = sbctl("argocd", "list", env=environment, programs=released, code=5)
+        token = Path(self.folder, "token")
+        token.touch(0o600)
+        token.write_text("sbt_unused")
+        environment = home(f"{self.folder}/admin", SB_SERVER=f"http://127.0.0.1:{self.port}/unknown", SB_TOKEN_FILE=str(token))
+        refused = sbctl("role", "list", env=environment, programs=released, code=5)
         self.assertRegex(refused.stderr, rf"The server is version [\d.]+, but sbctl is version {re.escape(LAST_RELEASE)}\. Upgrade sbctl\.")
 
 

@@ -7,7 +7,8 @@
 namespace sb::http {
 
 /// If one of our programs used an unknown route, parameter or field, and its version differs from
-/// the server's, adds both versions and what to upgrade. The error's code stays the same.
+/// the server's, adds both versions and what to upgrade. The error's code stays the same. An
+/// unknown key or option only counts if the program is newer.
 [[nodiscard]] core::Error withUpgradeAdvice(core::Error error, const Request &request);
 
 } // namespace sb::http

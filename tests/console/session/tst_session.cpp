@@ -319,9 +319,9 @@ private Q_SLOTS:
         QTest::newRow("404") << 404 << problem("not_found") << u"does not exist"_s;
         QTest::newRow("404 with upgrade advice")
             << 404
-            << json("{'error':'not_found','errors':[{'pointer':'User-Agent','detail':'Upgrade the "
-                    "server.'}]}")
-            << u"Upgrade the server."_s;
+            << json("{'error':'not_found','message':'There is no such path. Upgrade the server.',"
+                    "'errors':[{'pointer':'User-Agent','detail':'Upgrade the server.'}]}")
+            << u"There is no such path. Upgrade the server."_s;
         QTest::newRow("409") << 409 << problem("conflict") << u"hat the server says"_s;
         QTest::newRow("410") << 410 << problem("wrap_expired") << u"time limit for revealing"_s;
         QTest::newRow("422") << 422 << problem("invalid_value") << u"hat the server says"_s;

@@ -75,6 +75,31 @@ private Q_SLOTS:
         }
     }
 
+    void disabledRoutesGetNoAdvice()
+    {
+        for (const char *userAgent : {"sbctl/0.9.0", "sbctl/99.0.0"}) {
+            for (const char *call : {"GET /argocd-endpoints", "DELETE /gitops-app-mappings/1",
+                                     "GET /requests/1/gitops"}) {
+                const test::Reply reply = send(userAgent, call);
+                QVERIFY2(reply.status == 404 && !reply.body.contains("Upgrade"),
+                         reply.body.constData());
+            }
+            QVERIFY(send(userAgent, "GET /argocd-endpoints/1/nothing").body.contains("Upgrade"));
+        }
+    }
+
+    void unknownKeyOnlyGetsAdviceIfTheProgramIsNewer()
+    {
+        const QByteArray body =
+            R"({"name":"a","priority":1,"selector":{"colour":"red"},"workflow_id":")" +
+            m_fixture->value("SELECT id FROM workflow_definitions WHERE is_default").toUtf8() +
+            R"("})";
+        const QByteArray older = send("sbctl/0.9.0", "POST /policies", body).body;
+        QVERIFY2(older.contains("Unknown selector key") && !older.contains("Upgrade"),
+                 older.constData());
+        QVERIFY(send("sbctl/99.0.0", "POST /policies", body).body.contains("Upgrade the server."));
+    }
+
     void noProgramIsRefusedForItsVersion()
     {
         QCOMPARE(send("sbctl/0.1.0", "GET /roles").status, 200);
