@@ -353,12 +353,7 @@ void RuleDialog::addTimeLimits()
           tr("Once an agent has started, the server keeps the values for at least this long"));
     limit(u"reveal_ttl_seconds"_s, tr("&Reveal within"),
           {api::revealTtlOf,
-           [](RuleDraft &each, std::int64_t seconds) {
-               // Only set the member if the value changes. Otherwise the server's default gives the
-               // same result.
-               if (seconds != api::revealTtlOf(each))
-                   each.revealTtlSeconds = seconds;
-           }},
+           [](RuleDraft &each, std::int64_t seconds) { each.revealTtlSeconds = seconds; }},
           tr("How long requesters have to reveal the values after an agent reads them"));
 }
 
