@@ -91,12 +91,11 @@ private Q_SLOTS:
     void unknownKeyOnlyGetsAdviceIfTheProgramIsNewer()
     {
         const QByteArray body =
-            R"({"name":"a","priority":1,"selector":{"colour":"red"},"workflow_id":")" +
+            R"({"name":"a","priority":1,"selector":{"color":"red"},"workflow_id":")" +
             m_fixture->value("SELECT id FROM workflow_definitions WHERE is_default").toUtf8() +
             R"("})";
         const QByteArray older = send("sbctl/0.9.0", "POST /policies", body).body;
-        QVERIFY2(older.contains("Unknown selector key") && !older.contains("Upgrade"),
-                 older.constData());
+        QVERIFY2(older.contains("Unknown key") && !older.contains("Upgrade"), older.constData());
         QVERIFY(send("sbctl/99.0.0", "POST /policies", body).body.contains("Upgrade the server."));
     }
 
