@@ -93,6 +93,9 @@ class RunningServer(RewindTest):
         self.sql("SELECT 'SELECT pg_current_xact_id()' FROM generate_series(1, 500) \\gexec")
         with self.events():
             pass
+        # The second server has written nothing, so only a sweep shows it the events that will be lost.
+        self.port = second
+        self.wait_for_sweep()
         self.fail_over()
 
         # Even the first call after the failover must find its login ended.
