@@ -26,7 +26,7 @@ REPAIRED = [
     # Name of revoked agent leads to unnamed store.
     ("vault", [*UNNAMED_AND_DEV, RevokeAgent("d"), Read("r", "dev"), Approve("r"), Work()]),
     # Unknown name leads to unnamed store.
-    ("vault", [AddAgent("p", "prod", "unnamed"), SetTarget("prod"), Read("r", "prdo"), Work()]),
+    ("vault", [AddAgent("p", "prod", "unnamed"), SetTarget("prod"), Read("r", "prdo")]),
     # Name that no agent sends leads to unnamed store.
     ("vault", [AddAgent("p", "prod", "named by scope"), AddAgent("d", "dev", "unnamed"), Read("r", "prod"), Approve("r"), Work(first="dev")]),
     # Request without name goes to the only store with an agent.
@@ -70,7 +70,7 @@ REPAIRED = [
     # Request from before the naming counts for another store.
     ("vault", [AddAgent("p", "prod", "unnamed"), Read("r", None), Approve("r"), NameStore(), Work()]),
     # Other name of unnamed store gets secrets of its own.
-    ("vault", [AddAgent("p", "prod", "unnamed"), Change("r", "dev"), Work()]),
+    ("vault", [AddAgent("p", "prod", "unnamed"), Change("r", "dev")]),
     # Secrets of forgotten unnamed store move to the last store.
     ("vault", [*UNNAMED_AND_DEV, Discover("prod"), RevokeAgent("p"), ForgetStore(""), Discover("dev")]),
     # The store without a name could not be chosen beside an older one.

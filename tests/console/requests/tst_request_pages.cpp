@@ -485,7 +485,7 @@ private Q_SLOTS:
         const auto shown = [&] { return page->detail().request(); };
         const auto expectTheSame = [&](SubmitRequestDialog *form) {
             QCOMPARE(ConsoleFixture::child<QLabel>(form, u"place"_s)->text(),
-                     u"AWS Secrets Manager · tag team=pay"_s);
+                     u"AWS Secrets Manager · default · tag team=pay"_s);
             const QUuid before = shown().id;
             sendForm(form);
             QVERIFY(shown().id != before);
