@@ -204,7 +204,9 @@ NameParts SecretNames::longPartsOf(const Location &location, const NamedStore *s
 {
     QString name = store ? store->name : location.clusterName.value_or(QString());
     // Every type can have a store called `default`, so its type identifies it better than its name.
-    if (store && name == defaultStore && store->aliases.contains(QString()))
+    // If it still awaits its agent, that's only true while the type has no other store.
+    if (name == defaultStore &&
+        (store ? store->aliases.contains(QString()) : ofType(location.providerType).empty()))
         name.clear();
     NameParts parts{.store = name.isEmpty() ? location.providerType : name,
                     .mount = isEmpty(location.kvMount) ? std::nullopt : location.kvMount,

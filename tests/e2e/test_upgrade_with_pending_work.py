@@ -177,9 +177,7 @@ class UpgradeWithPendingWork(DatabaseTest):
         # A file's change time can't be set, and would otherwise count as a change after the submission.
         self.sql(f"UPDATE access_requests SET created_at = now() WHERE id = '{facts['removal']}'")
         mails = self.upgrade()
-        # These releases had no store for the files, so the one that the upgrade adds still awaits its agent.
-        name = "file/default:pending" if version in ("0.3.0", "0.4.0") else "file:pending"
-        self.assertRegex(mails, rf"developer@example.org: .* commented on your request to change {name}")
+        self.assertRegex(mails, r"developer@example.org: .* commented on your request to change file:pending")
         self.assertRegex(mails, r"approver@example.org: .*withdrawn.* was withdrawn")
 
         agent = self.assert_requests_go_on(facts, mails)

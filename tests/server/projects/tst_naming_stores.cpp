@@ -101,6 +101,22 @@ private Q_SLOTS:
         }
         QVERIFY(largeRounds > 40);
     }
+
+    void storeThatAwaitsAgentIsLoadedWithAnotherOfItsType()
+    {
+        test::TestDatabase db;
+        const QUuid id = QUuid::createUuid();
+        test::runSql(test::PostgresFixture::ownerUrl(db.url), uR"(
+            INSERT INTO stores (provider_type, name) SELECT 'aws-sm', 'aws-' || n FROM generate_series(1, 20) AS n;
+            INSERT INTO stores (provider_type, name) VALUES ('vault', 'eu');
+            INSERT INTO stores (id, provider_type, name, awaits_agent) VALUES ('%1', 'vault', 'default', true))"_s
+                                                                  .arg(core::toText(id))
+                                                                  .toUtf8());
+        storage::Transaction tx(db.database.connection(), storage::Access::ReadOnly);
+        const api::Location location{
+            .providerType = u"vault"_s, .clusterName = u"default"_s, .effectiveRef = u"db"_s};
+        QCOMPARE(storage::secret_names::load(tx, id).nameOf(location, id), u"default:db"_s);
+    }
 };
 
 QTEST_GUILESS_MAIN(TestNamingStores)

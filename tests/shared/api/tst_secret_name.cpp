@@ -51,6 +51,15 @@ class TestSecretName : public QObject
 
 private Q_SLOTS:
 
+    void defaultStoreWithoutAgentIsNamedByTypeUnlessTypeHasAnotherStore()
+    {
+        const api::Location location{
+            .providerType = u"file"_s, .clusterName = u"default"_s, .effectiveRef = u"db"_s};
+        QCOMPARE(namesWith({}).nameOf(location), u"db"_s);
+        QCOMPARE(namesWith(u"vault/default~"_s).nameOf(location), u"file:db"_s);
+        QCOMPARE(namesWith(u"file/eu"_s).nameOf(location), u"default:db"_s);
+    }
+
     void formattedNameResolvesBackToSameLocation_data()
     {
         QTest::addColumn<QString>("stores");
