@@ -87,11 +87,14 @@ bool becomesUnused(const QString &owner)
 }
 
 /// Deleted rows keep their pages. The planner assumes at least 10 pages for a table that was never
-/// analysed, so up to this size it plans as in a new database.
+/// analysed, so up to this size it plans as in a new database. The list of migrations grows by
+/// several pages with each reset, but no plan depends on it.
 bool hasLargeTable(const QString &owner)
 {
-    return !sqlValue(owner,
-                     "SELECT relname FROM " + usedTables + " AND pg_relation_size(oid) > 10 * 8192")
+    return !sqlValue(
+                owner,
+                "SELECT relname FROM " + usedTables +
+                    " AND relname <> 'schema_migrations' AND pg_relation_size(oid) > 10 * 8192")
                 .isEmpty();
 }
 
