@@ -189,7 +189,7 @@ class Places(AgentTest):
         cases = [("prod/db", {}, "is locked"), ("db", {"target_provider_config": {"kvPrefix": "prod"}}, "is locked"),
                  ("dev/db", {"target_provider_config": {"kvPrefix": "prod"}}, "is locked"),
                  ("dev/db", {"target_provider_config": {"kvMount": "kv/data/prod"}}, NO_PLACE),
-                 ("prod/db", {"cluster_name": "us"}, "is locked"),
+                 ("prod/db", {"cluster_name": "us"}, "no vault store named “us”"),
                  ("Prod/db", {}, NO_PLACE), ("DEV/db", {}, NO_PLACE), ("dev/../prod/db", {}, "must not contain"),
                  ("dev/db", {"kind": "read"}, NO_PLACE),
                  ("dev/db", {"kind": "discover", "secret_ref": "prod/db"}, "inspect the keys")]

@@ -48,6 +48,10 @@ class LockedTest(unittest.TestCase):
         self.assertEqual([call for call in site.proxy.calls if any(form in call.body + call.response for form in forms)], [])
 
 
+def in_store(name, request):
+    return request | {"cluster_name": name, "location": request["location"] | {"cluster_name": name}}
+
+
 class Life(LockedTest):
     def check_signature(self, person, role, order, signature):
         email = site.email_of(person)
@@ -180,7 +184,7 @@ class Life(LockedTest):
     def correction_of(self, person, earlier, options):
         """Returns what sbctl sends to correct a request of which the server says `earlier`."""
         first = site.sbctl_json(person, *"request patch file dev/db --generate A --justification first".split())
-        site.proxy.lies[f"GET /requests/{first['id']}"] = lambda request: request | earlier
+        site.proxy.lies[f"GET /requests/{first['id']}"] = lambda request: in_store(earlier.get("cluster_name", "default"), request) | earlier
         site.attempt(person, f"request correct {first['id']} {options}")
         return next(body for body in site.sent("POST /requests") if body.get("corrects_id") == first["id"])
 
@@ -565,7 +569,7 @@ class DishonestServer(LockedTest):
 
     def test_correction_in_lookalike_store_is_refused(self):
         other = site.request("patch file dev/other --generate A")
-        self.lie_about(other, lambda request: moved_to("prod/db", request) | {"cluster_name": "\u0435u"})
+        self.lie_about(other, lambda request: in_store("\u0435u", moved_to("prod/db", request)))
         site.proxy.lies["/preview"] = lambda preview: preview | {"is_locked": False}
         self.check(site.attempt("developer", f"request correct {other['id']} --value-stdin A", CANARY), 1, 'Not locked: file "\\u0435u" prod/db.')
         self.check_canary_is_unseen()

@@ -199,8 +199,10 @@ void TestDiscoveryFlow::requestGetsEnvironmentOfDiscoveredSecret()
         VALUES ('0a000000-0000-4000-8000-00000000000c', '0a000000-0000-4000-8000-00000000000b', 'prod');
         INSERT INTO environment_targets (environment_id, provider_type, cluster_name, secret_ref_prefix)
         VALUES ('0a000000-0000-4000-8000-00000000000c', 'file', 'prod-eu', 'pay/'))");
-    // The cluster is still unknown, and the agent of prod-eu could claim the job.
-    QCOMPARE(ask(fixture, "pay/db").error(), u"cluster_ambiguous"_s);
+    // The only agent was created for prod-eu, so that store gets the request even before it starts.
+    const Reply early = ask(fixture, "pay/db");
+    QCOMPARE(early.object().value(u"cluster_name"_s).toString(), u"prod-eu"_s);
+    QCOMPARE(environmentOf(early), u"prod"_s);
     eu.start();
     QCOMPARE(discover(fixture, u"prod-eu"_s, "file"), u"succeeded"_s);
     const Reply made = ask(fixture, "pay/db");

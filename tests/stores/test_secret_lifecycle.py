@@ -105,7 +105,7 @@ class SecretLifecycle:
 
     def test_secret_is_tracked_through_changes_and_due_dates(self):
         (store,) = self.call("admin", "GET /stores")
-        self.assertEqual((store["name"], store.get("default_mount")), (self.name, self.mount))
+        self.assertEqual((store["name"], store.get("default_mount")), (self.name or "default", self.mount))
         self.assertEqual(self.first_listed[f"{self.shop}db"]["cluster_name"], self.name or "default")
         secret = self.first_listed[f"{self.shop}db"]["id"]
 
