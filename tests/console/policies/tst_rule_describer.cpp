@@ -179,10 +179,10 @@ private Q_SLOTS:
         QCOMPARE(lacking(detailTextOf(page, u"<b>x"_s), {u"Unused workflow · <b>x</b>"_s}),
                  QString());
         QVERIFY(test::offers(page, u"deleteWorkflow"_s));
-        // A link of an earlier version leads to the first rule of the workflow.
+        // A link to a workflow leads to its first rule.
         m_fixture->window().showPage(
-            u"workflows"_s, m_fixture->broker.value(
-                                "SELECT id FROM workflow_definitions WHERE name = 'production'"));
+            u"policies"_s, m_fixture->broker.value(
+                               "SELECT id FROM workflow_definitions WHERE name = 'production'"));
         QTRY_VERIFY(test::detailTextIn(page).contains(u"Disabled rule · off"_s));
         QVERIFY(!test::offers(page, u"deleteWorkflow"_s));
         QCOMPARE(lacking(detailTextOf(page, u"Every production"_s),
