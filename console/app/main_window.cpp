@@ -232,6 +232,14 @@ void MainWindow::showPalette()
     m_paletteAction->setVisible(false);
     std::vector<PaletteCommand> commands = commandsOf(m_menu->actions());
     m_paletteAction->setVisible(true);
+    // The menu only lists pages, but people also search for the names in the sidebar.
+    for (const NavigationSection &section : m_sections) {
+        const PageInfo &first = m_pageSlots.at(section.pageIds.front()).entry->info;
+        if (!section.title.isEmpty() && section.title != first.title)
+            commands.push_back({.title = tr("Go: %1").arg(section.title),
+                                .icon = icon(first.icon),
+                                .run = [this, id = first.id] { showPage(id); }});
+    }
     if (Page *shown = currentPage()) {
         for (PaletteCommand &each : commandsIn(*shown, shown->info().title))
             commands.push_back(std::move(each));

@@ -146,6 +146,14 @@ private Q_SLOTS:
         }
     }
 
+    void searchFindsSidebarEntryByItsName()
+    {
+        ConsoleFixture fixture;
+        fixture.signIn(u"admin"_s);
+        openResult(fixture, u"rules"_s, u"Go: Rules"_s);
+        QTRY_COMPARE(fixture.window().currentPage()->info().id, u"policies"_s);
+    }
+
     void allRequestsCommandOpensInboxWithoutFilters()
     {
         ConsoleFixture fixture;
