@@ -121,8 +121,9 @@ int lint(Session &session, const Invocation &)
     try {
         printLintNotes(session);
     } catch (const Stop &) {
-        printNote(
-            u"Could not check for rules that now cover more secrets than before, or none at all."_s);
+        printNote(u"Could not check for rules that have only one approver, cover more secrets than "
+                  u"before, "
+                  u"or cover none at all."_s);
     }
     return hasNone ? exit_codes::done : exit_codes::refused;
 }

@@ -211,17 +211,11 @@ private Q_SLOTS:
     void lintReportsChecksThatCouldNotRun()
     {
         const ScriptedHttpServer server([](const ScriptedRequest &asked) {
-            if (asked.target.contains("/approvers"))
+            if (asked.target.contains("notes=true"))
                 return ScriptedResponse{.status = 500,
                                         .body = R"({"error":"internal_error","message":"boom"})"};
-            if (asked.target.contains("/lint"))
-                return ScriptedResponse{.body = "[]"};
-            if (asked.target.contains("/workflows"))
-                return ScriptedResponse{.body = R"([{"id":"w","min_approvers":1}])"};
-            return asked.target.contains("/policies")
-                       ? ScriptedResponse{.body =
-                                              R"([{"id":"p","enabled":true,"workflow_id":"w"}])"}
-                       : basicResponse(asked);
+            return asked.target.contains("/lint") ? ScriptedResponse{.body = "[]"}
+                                                  : basicResponse(asked);
         });
         const Run linted = run(server, {u"policy"_s, u"lint"_s});
         QVERIFY2(linted.error.contains("Could not check for rules"), linted.error.constData());
