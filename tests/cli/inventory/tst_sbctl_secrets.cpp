@@ -466,7 +466,7 @@ private Q_SLOTS:
              {u"secret show "_s, u"secret set-due --never "_s, u"audit --secret "_s}) {
             const QString refusal = admin(command + u"shop/db"_s).ending();
             VERIFY_MATCH(refusal, u"^2 sbctl: 2 secrets are named “shop/db”. Use the full name"_s);
-            VERIFY_MATCH(refusal, id + u"  vault  kv  vault:(kv//)?shop/db"_s);
+            VERIFY_MATCH(refusal, id + u"  vault  default  kv  vault:(kv//)?shop/db"_s);
         }
     }
 };

@@ -279,7 +279,7 @@ private Q_SLOTS:
         const auto reportAs = [&](const QByteArray &name) {
             report(u"cloud"_s, R"({"provider_type":"aws-sm","cluster_name":")" + name + "\"}");
         };
-        create(u"cloud"_s, u"one --store three"_s);
+        create(u"cloud"_s, u"one --store two --store three"_s);
         reportAs("one");
         QCOMPARE(admin(u"store rename aws-sm one two"_s).out, "renamed\n"_ba);
         VERIFY_MATCH(shown(u"store show aws-sm one"_s), uR"(name: +two\n(.*\n)*aliases: +one)"_s);
