@@ -99,7 +99,13 @@ private:
     {
         if (!waitUntil([&] { return countRewindSweeps() > 0; }))
             qFatal("the server has not swept");
-        runSql(m_owner, "ALTER ROLE sb_app CONNECTION LIMIT 0;" + sql);
+        runSql(m_owner, "ALTER ROLE sb_app CONNECTION LIMIT 0");
+        // A connection that was opened just before may not have done its check yet.
+        const QByteArray findNew = "SELECT 1 FROM pg_stat_activity WHERE usename = 'sb_app' AND "
+                                   "backend_start > now() - interval '2 seconds' LIMIT 1";
+        if (!waitUntil([&] { return sqlValue(m_owner, findNew).isNull(); }))
+            qFatal("the server keeps opening connections");
+        runSql(m_owner, sql);
         const int before = countRewindSweeps();
         if (!waitUntil([&] { return countRewindSweeps() >= before + 2; }))
             qFatal("the server has not swept again");
