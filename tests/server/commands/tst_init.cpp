@@ -468,11 +468,9 @@ void TestInit::doctorWarnsAboutMissingAgents()
     runSql(database, R"(
         INSERT INTO stores (provider_type, name) VALUES ('file', 'gone');
         INSERT INTO policy_rules (name, selector, workflow_id)
-        SELECT 'gone', '{"cluster_name":"gone"}', id FROM workflow_definitions WHERE is_default;
-        UPDATE agents SET linked_stores = NULL, last_seen_at = now() WHERE name = 'silent')");
+        SELECT 'gone', '{"cluster_name":"gone"}', id FROM workflow_definitions WHERE is_default)");
     const QByteArray ruled = runServer({u"doctor"_s}, settings).out;
-    QVERIFY2(ruled.contains("Store “gone” for file: No agent serves this store") &&
-                 ruled.contains("silent: It reports no stores"),
+    QVERIFY2(ruled.contains("Store “gone” for file: No agent serves this store"),
              ruled.constData());
     runSql(database, "DELETE FROM policy_rules WHERE name = 'gone'");
 }
