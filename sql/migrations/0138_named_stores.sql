@@ -89,6 +89,11 @@ WHERE r.store_id IS NULL AND r.status IN ('pending', 'approved');
 -- 3. Name the stores. An unnamed store keeps the empty name as an alias. It never gets a name that is in use, because the rules and agents
 -- for that name would start to apply to it.
 
+-- Naming a store or placing a request is no activity, so steps 3 to 5 keep `updated_at`.
+ALTER TABLE access_requests DISABLE TRIGGER access_requests_touch;
+ALTER TABLE agents DISABLE TRIGGER agents_touch;
+ALTER TABLE sync_jobs DISABLE TRIGGER sync_jobs_touch;
+
 CREATE TABLE new_names AS
 WITH used AS MATERIALIZED (
     SELECT * FROM (
@@ -430,6 +435,10 @@ SELECT 'system', 'request.place', 'request:' || id, 'success', id, jsonb_build_o
 UPDATE access_requests r SET cluster_name = sb_store_name_in_lock(r)
 WHERE r.status IN ('pending', 'approved') AND r.order_text = '' AND r.store_id IS NOT NULL
   AND r.cluster_name IS DISTINCT FROM sb_store_name_in_lock(r);
+
+ALTER TABLE access_requests ENABLE TRIGGER access_requests_touch;
+ALTER TABLE agents ENABLE TRIGGER agents_touch;
+ALTER TABLE sync_jobs ENABLE TRIGGER sync_jobs_touch;
 
 -- 6. Fail the open requests that still have no store. Then stop the rest of each set of changes that has partly ended, which a 0.9.0
 -- server could also cause. As in the server, a request can't be stopped once an agent has used its values: that agent finishes it, or
