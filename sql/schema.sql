@@ -991,8 +991,12 @@ BEGIN
         RETURN found_stores;
     END IF;
     RETURN (SELECT json_agg(named) FROM named_stores named WHERE named.id = ANY (ARRAY(
-                SELECT n.store_id FROM store_names n
-                WHERE n.name = ANY (ARRAY(SELECT unnest(ARRAY['', s.name, s.provider_type]) FROM stores s WHERE s.id = ANY (wanted)))
+                WITH own AS MATERIALIZED (SELECT name, provider_type, awaits_agent FROM stores WHERE id = ANY (wanted))
+                SELECT n.store_id FROM store_names n WHERE n.name = ANY (ARRAY(SELECT unnest(ARRAY['', own.name, own.provider_type]) FROM own))
+                -- The name for a store that awaits its agent depends on whether its type has another.
+                UNION ALL SELECT (SELECT s.id FROM stores s
+                                  WHERE s.provider_type = own.provider_type AND NOT s.is_forgotten AND NOT s.awaits_agent LIMIT 1)
+                          FROM own WHERE own.awaits_agent
                 UNION ALL (SELECT id FROM stores WHERE NOT is_forgotten AND NOT awaits_agent LIMIT 2))));
 END $$;
 
