@@ -12,8 +12,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The result changes with the schema, the grants, the settings and the planner's statistics. Each
-/// changed row gets a new xmin. Only VACUUM and ANALYZE write in place, into reltuples.
+/// The result changes with the schema, the applied migrations, the grants, the settings and the
+/// planner's statistics. Each changed row gets a new xmin. Only VACUUM and ANALYZE write in place,
+/// into reltuples.
 const QByteArray fingerprintQuery = R"(
     SELECT concat_ws(' ', count(*), sum(xmin::text::bigint),
                      (SELECT sum(reltuples::numeric) FROM pg_class))
@@ -22,16 +23,16 @@ const QByteArray fingerprintQuery = R"(
           UNION ALL SELECT xmin FROM pg_constraint UNION ALL SELECT xmin FROM pg_depend
           UNION ALL SELECT xmin FROM pg_namespace UNION ALL SELECT xmin FROM pg_policy
           UNION ALL SELECT xmin FROM pg_sequence UNION ALL SELECT xmin FROM pg_default_acl
-          UNION ALL SELECT xmin FROM pg_statistic
+          UNION ALL SELECT xmin FROM pg_statistic UNION ALL SELECT xmin FROM schema_migrations
           UNION ALL SELECT xmin FROM pg_database WHERE datname = current_database()
           UNION ALL SELECT s.xmin FROM pg_db_role_setting s JOIN pg_database d ON d.oid = setdatabase
                     WHERE datname = current_database()) catalogs)";
 
 /// The tables that have or had rows. The rewind marker is left alone, because a copy of its row
-/// would be invalid.
-const QByteArray usedTables =
-    "pg_class WHERE relnamespace = 'public'::regnamespace AND "
-    "relname <> 'rewind_marker' AND CASE WHEN relkind = 'r' THEN pg_relation_size(oid) > 0 END";
+/// would be invalid. So is the long list of migrations, which is part of the fingerprint.
+const QByteArray usedTables = "pg_class WHERE relnamespace = 'public'::regnamespace AND "
+                              "relname NOT IN ('rewind_marker', 'schema_migrations') AND CASE WHEN "
+                              "relkind = 'r' THEN pg_relation_size(oid) > 0 END";
 
 /// Returns the databases that wait for their next borrower.
 std::vector<BorrowedDatabase::Original> &returnedDatabases()
@@ -87,14 +88,11 @@ bool becomesUnused(const QString &owner)
 }
 
 /// Deleted rows keep their pages. The planner assumes at least 10 pages for a table that was never
-/// analysed, so up to this size it plans as in a new database. The list of migrations grows by
-/// several pages with each reset, but no plan depends on it.
+/// analysed, so up to this size it plans as in a new database.
 bool hasLargeTable(const QString &owner)
 {
-    return !sqlValue(
-                owner,
-                "SELECT relname FROM " + usedTables +
-                    " AND relname <> 'schema_migrations' AND pg_relation_size(oid) > 10 * 8192")
+    return !sqlValue(owner,
+                     "SELECT relname FROM " + usedTables + " AND pg_relation_size(oid) > 10 * 8192")
                 .isEmpty();
 }
 
