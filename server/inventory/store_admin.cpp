@@ -134,6 +134,13 @@ Result<std::optional<storage::StoreRow>> checkRename(Transaction &tx, const doma
     return other;
 }
 
+/// Returns the store whose agents and settings remain after `renamed` is merged with `other`.
+QUuid servedOf(const storage::StoreRow &renamed, const storage::StoreRow &other)
+{
+    return other.agentCount > 0 || renamed.isForgotten || renamed.awaitsAgent ? other.id
+                                                                              : renamed.id;
+}
+
 } // namespace
 
 api::Store StoreAdmin::withNotes(const storage::StoreRow &row) const
@@ -272,10 +279,7 @@ Result<ChangedStore> StoreAdmin::rename(const domain::CallContext &call, const Q
             QJsonObject metadata{{u"previous_name"_s, store->name}};
             if (other) {
                 const QUuid gone = kept == id ? other->id : id;
-                const QUuid served =
-                    other->agentCount > 0 || store->isForgotten || store->awaitsAgent ? other->id
-                                                                                      : id;
-                storage::store_merges::merge(tx, gone, kept, served);
+                storage::store_merges::merge(tx, gone, kept, servedOf(*store, *other));
                 metadata.insert(u"merged_store_id"_s, core::toText(gone));
             }
             storage::store_links::rename(tx, kept, edit.name);

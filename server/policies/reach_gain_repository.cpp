@@ -45,7 +45,9 @@ const QString listGains = uR"(
 std::vector<domain::ReachGain> reach_gains::listRecent(Transaction &tx)
 {
     std::vector<domain::ReachGain> gains;
-    for (const auto rows = tx.query(listGains); const Row &row : rows)
+    const auto rows = tx.query(listGains);
+    gains.reserve(rows.size());
+    for (const Row &row : rows)
         gains.push_back({.kind = row.text("kind"_L1),
                          .name = row.text("name"_L1),
                          .scope = domain::scopeFromStored(row.jsonObject("scope"_L1)),

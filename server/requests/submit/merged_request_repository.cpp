@@ -13,7 +13,9 @@ std::vector<QUuid> merged_requests::list(Transaction &tx, const QUuid &storeId)
         ORDER BY r.created_at)"_s;
 
     std::vector<QUuid> found;
-    for (const auto rows = tx.query(listRequests, {storeId}); const Row &row : rows)
+    const auto rows = tx.query(listRequests, {storeId});
+    found.reserve(rows.size());
+    for (const Row &row : rows)
         found.push_back(row.uuid("id"_L1));
     return found;
 }
