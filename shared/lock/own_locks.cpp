@@ -139,6 +139,14 @@ Result<void> checkRequester(const LockFile &file, const Order &order, const QStr
                                                                        placeText(order.secret)));
 }
 
+bool isAnyInOtherStore(const std::vector<LockedSecret> &secrets,
+                       const std::optional<QString> &store)
+{
+    return std::ranges::any_of(secrets, [&](const LockedSecret &each) {
+        return each.secret.clusterName && each.secret.clusterName != store;
+    });
+}
+
 } // namespace
 
 api::Location typedLocationOf(const api::AccessRequest &wanted)
@@ -316,12 +324,9 @@ Result<std::optional<LockedSecret>> findLock(const OwnLocks &locks,
     if (names.isEmpty())
         return std::optional<LockedSecret>();
     keepClosestStore(found, typed.clusterName);
-    const auto isInOtherStore = [&](const LockedSecret &each) {
-        return each.secret.clusterName && each.secret.clusterName != typed.clusterName;
-    };
     // The user chose the default store, so we must not create an order for another one.
     if ((isDefault || wanted.unnamedStore.value_or(false)) &&
-        std::ranges::any_of(found, isInOtherStore))
+        isAnyInOtherStore(found, typed.clusterName))
         return failure(
             ErrorCode::InvalidTarget,
             u"This request is for the default store, but its path is locked in %1. If that is the "

@@ -22,6 +22,12 @@ INTENDED = {
        for command, path in (('user add ada@example.org --password-stdin <<<"$PASSWORD"', ""), ("user add ci@example.org --service", ""),
                              ("user list", "[]"))
        for kind in ("", " as bool")},
+    **{(command, f"“{path}.{request}.depends_on_environment{kind}” is gone"): "A request can't choose its environment."
+       for command, path in (("coverage", ".rows[].rules"),
+                             *((command, f".effect.rows[].{side}") for side in ("before", "after") for command in (
+                                 "policy create open --workflow free --match secret_ref_prefix=open/ --priority 200 --yes",
+                                 "unprotect spare/ --weaken --yes", "workflow update standard --max-access 1h --emergency-role admin --yes")))
+       for request in ("read", "change") for kind in ("", " as bool")},
 }
 
 Step = collections.namedtuple("Step", "person mark command")
