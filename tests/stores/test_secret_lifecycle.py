@@ -169,8 +169,13 @@ class BusyLife(SecretLifecycle):
         print(f"SB_TEST_SEED={SEED}")
         chance = random.Random(SEED)
         # The first change of each creates it. Some repeat a value, which makes no new version.
-        changes = [(f"{self.shop}busy{chance.randrange(12)}", {f"K{chance.randrange(3)}": str(chance.randrange(9))}) for _ in range(200)]
+        changes = [(f"{self.shop}busy{chance.randrange(12)}", str(chance.randrange(9))) for _ in range(200)]
         is_over = threading.Event()
+
+        def write(writer):
+            # Each writer has its own key, because a change fails if a later one writes the same key first.
+            for ref, value in changes[writer::4]:
+                self.carry_out(self.submit(ref, key_values={f"K{writer}": value}))
 
         def discover():
             count = 0
@@ -182,7 +187,7 @@ class BusyLife(SecretLifecycle):
         with ThreadPoolExecutor(1) as lister, ThreadPoolExecutor(4) as writers:
             discoveries = lister.submit(discover)
             try:
-                list(writers.map(lambda change: self.carry_out(self.submit(change[0], key_values=change[1])), changes))
+                list(writers.map(write, range(4)))
             finally:
                 is_over.set()
         print(f"{discoveries.result()} discoveries")

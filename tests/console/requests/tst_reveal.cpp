@@ -265,8 +265,8 @@ private Q_SLOTS:
         QTRY_COMPARE(fixture.broker.count("access_requests WHERE access_seconds = 3600"), 1);
         test::leaveUnremovedUser(fixture.broker);
         QTRY_VERIFY(test::factIn(page, u"Database user"_s).contains(u"dora-x4k2m9qa"));
-        QCOMPARE(test::factIn(page, u"Access"_s),
-                 u"A database user for 1 hour, starting at approval."_s);
+        QTRY_COMPARE(test::factIn(page, u"Access"_s),
+                     u"A database user for 1 hour, starting at approval."_s);
         QVERIFY(!ConsoleFixture::child<QPushButton>(page, u"confirmRemoval"_s)->isVisible());
         savePicture(*page->window(), u"console-database-user"_s);
     }
