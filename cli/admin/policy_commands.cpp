@@ -122,8 +122,7 @@ int lint(Session &session, const Invocation &)
         printLintNotes(session);
     } catch (const Stop &) {
         printNote(u"Could not check for rules that have only one approver, cover more secrets than "
-                  u"before, "
-                  u"or cover none at all."_s);
+                  u"before, or cover none at all."_s);
     }
     return hasNone ? exit_codes::done : exit_codes::refused;
 }
