@@ -8,6 +8,7 @@
 #include "shared/api/argocd.h"
 #include "shared/api/audit_event.h"
 #include "shared/api/coverage.h"
+#include "shared/api/decision.h"
 #include "shared/api/discovered_secret.h"
 #include "shared/api/dry_run.h"
 #include "shared/api/effect.h"
@@ -102,6 +103,12 @@ QJsonObject objectSchemas()
         {u"CreatedInvitation"_s, responseSchema<api::WithAccess<api::Invitation>>()},
         {u"CreatedScimToken"_s, responseWithSecretSchema<api::ScimToken>()},
         {u"CreatedUser"_s, responseSchema<api::User>()},
+        {u"DecisionConcern"_s, responseSchema<api::DecisionConcern>()},
+        {u"DecisionDetail"_s, responseSchema<api::DecisionDetail>()},
+        {u"DecisionInput"_s, creationSchema<api::DecisionInput>()},
+        {u"DecisionItem"_s, responseSchema<api::DecisionItem>()},
+        {u"DecisionPreview"_s, responseSchema<api::DecisionPreview>()},
+        {u"DecisionPreviewInput"_s, creationSchema<api::DecisionPreviewInput>()},
         {u"DefaultMountEdit"_s, changeSchema<api::DefaultMountEdit>()},
         {u"DatabaseUser"_s, responseSchema<api::DatabaseUser>()},
         {u"DiscoveredSecret"_s, responseSchema<api::DiscoveredSecret>()},

@@ -20,23 +20,11 @@ namespace sb::api {
 /// a read. Implement a new way to change a secret as a patch with a flag and an agent ability, like
 /// delete.
 enum class RequestType { Patch, Read };
-enum class RequestStatus { Pending, Approved, Rejected, Cancelled, Executed, Failed, Expired };
 enum class Decision { Approve, Reject };
 
 constexpr EnumNames<RequestType, 2> enumNames(RequestType)
 {
     return {{{RequestType::Patch, u"patch"}, {RequestType::Read, u"read"}}};
-}
-
-constexpr EnumNames<RequestStatus, 7> enumNames(RequestStatus)
-{
-    return {{{RequestStatus::Pending, u"pending"},
-             {RequestStatus::Approved, u"approved"},
-             {RequestStatus::Rejected, u"rejected"},
-             {RequestStatus::Cancelled, u"cancelled"},
-             {RequestStatus::Executed, u"executed"},
-             {RequestStatus::Failed, u"failed"},
-             {RequestStatus::Expired, u"expired"}}};
 }
 
 constexpr EnumNames<Decision, 2> enumNames(Decision)
@@ -273,8 +261,7 @@ struct AccessRequest
     std::optional<QUuid> correctedById = {};
     /// Only for callers who may see the corrected request. Not set in lists.
     std::optional<Correction> correction = {};
-    /// The first request of a set is submitted with `setSize`, and the others with `setId`. Every
-    /// stored member has both.
+    /// Every member of a set has both of these. A set has the ID of its first request.
     std::optional<QUuid> setId = {};
     std::optional<std::int64_t> setSize = {};
     /// The state of the whole set.
@@ -503,8 +490,8 @@ struct AccessRequest
             field("corrects_id", &R::correctsId).readableIfSet().creatable(),
             field("corrected_by_id", &R::correctedById).readableIfSet(),
             field("correction", &R::correction).readableIfSet().computed(),
-            field("set_id", &R::setId).readableIfSet().creatable(),
-            field("set_size", &R::setSize).creatable(),
+            field("set_id", &R::setId).readableIfSet(),
+            field("set_size", &R::setSize),
             field("set", &R::set).readableIfSet().computed(),
             field("waits_for_set", &R::waitsForSet).readableIfSet().computed(),
             field("comment_count", &R::commentCount).readableIfSet(),

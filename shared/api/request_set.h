@@ -2,6 +2,7 @@
 // rules.
 #pragma once
 
+#include "shared/api/request_status.h"
 #include "shared/api/value_kinds.h"
 
 namespace sb::api {
@@ -54,6 +55,10 @@ struct RequestSet
     /// The ID of the set's first request. It stays the same even if that request is corrected.
     QUuid id = {};
     int size = 0;
+    /// The overall status. It's `failed` if the set has ended and only some members were executed.
+    OpenEnum<RequestStatus> status = RequestStatus::Pending;
+    /// A label to show instead of the status, such as `11 of 12 written`. Usually empty.
+    QString statusText = {};
     SetCounts counts = {};
     /// How many pending members still need approvals of their own.
     int needsApproval = 0;
@@ -68,6 +73,9 @@ struct RequestSet
     /// For the confirmation of a pending set, such as `Nothing is written until all 12 are
     /// approved.` It may contain times.
     QString approvalEffect = {};
+    /// The set or request that will undo this set's changes, while it's open. Set only for callers
+    /// who may see it.
+    std::optional<QUuid> openUndoId = {};
 
     bool operator==(const RequestSet &) const = default;
 
@@ -81,12 +89,15 @@ struct RequestSet
         using S = RequestSet;
         return FieldList{field("id", &S::id).readable(),
                          field("size", &S::size).readable(),
+                         field("status", &S::status).readable(),
+                         field("status_text", &S::statusText).readableIfSet(),
                          field("counts", &S::counts).readable(),
                          field("needs_approval", &S::needsApproval).readable(),
                          field("is_corrected", &S::isCorrected).readable(),
                          field("action", &S::action).readable(),
                          field("progress_text", &S::progressText).readable(),
-                         field("approval_effect", &S::approvalEffect).readableIfSet()};
+                         field("approval_effect", &S::approvalEffect).readableIfSet(),
+                         field("open_undo_id", &S::openUndoId).readableIfSet()};
     }
 };
 

@@ -41,6 +41,9 @@ struct RequestSummary
     /// True for a write with no removal, warning or colleague's comment. Only routine requests can
     /// share a row in the inbox.
     bool isRoutine = false;
+    /// The same for all requests that the caller may decide together, apart from sets. Empty if
+    /// the request must be decided on its own.
+    QString similarityKey = {};
 
     bool operator==(const RequestSummary &) const = default;
 
@@ -52,7 +55,8 @@ struct RequestSummary
                          field("sentence", &S::sentence).readable(),
                          field("tags", &S::tags).readable(),
                          field("urgency", &S::urgency).readable(),
-                         field("is_routine", &S::isRoutine).readable()};
+                         field("is_routine", &S::isRoutine).readable(),
+                         field("similarity_key", &S::similarityKey).readableIfSet()};
     }
 };
 

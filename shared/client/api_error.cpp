@@ -124,12 +124,16 @@ int refusingStatusOf(const ApiError &error)
 }
 
 /// Copies the fields of a problem+json body. Any other body leaves the error unchanged.
-void readProblem(const HttpResponse &response, ApiError &refusal)
+ApiError refusalWithStatus(int status)
 {
-    const auto document = codec::JsonDocument::parseObject(response.text());
-    if (!document)
-        return;
-    const codec::JsonNode root = document->root();
+    return {.kind = ApiError::Kind::Refused,
+            .status = status,
+            .error = {.code = codeOfStatus(status),
+                      .message = u"The server responded with status %1."_s.arg(status)}};
+}
+
+void readProblem(const codec::JsonNode &root, ApiError &refusal)
+{
     const auto textOf = [](const codec::JsonNode &object, QStringView name) {
         const auto member = object.member(name);
         return member && member->isString() ? member->toText().left(maxQuotedTextLength)
@@ -229,16 +233,20 @@ ApiError foreignError(const HttpResponse &response)
 
 ApiError refusalOf(const HttpResponse &response)
 {
-    ApiError refusal{
-        .kind = ApiError::Kind::Refused,
-        .status = response.status,
-        .error = {.code = codeOfStatus(response.status),
-                  .message = u"The server responded with status %1."_s.arg(response.status)},
-        .correlationId = QString::fromLatin1(response.header("x-request-id").value_or(""_ba)),
-    };
-    readProblem(response, refusal);
+    ApiError refusal = refusalWithStatus(response.status);
+    refusal.correlationId = QString::fromLatin1(response.header("x-request-id").value_or(""_ba));
+    if (const auto document = codec::JsonDocument::parseObject(response.text()))
+        readProblem(document->root(), refusal);
     refusal.error.retryAfterSeconds = response.retryAfterSeconds();
     refusal.error.maxAgeSeconds = maxAgeOf(response);
+    return refusal;
+}
+
+ApiError refusalOf(const codec::JsonNode &problem)
+{
+    codec::ObjectReader reader(problem, codec::Strictness::Lenient);
+    ApiError refusal = refusalWithStatus(static_cast<int>(reader.integer(u"status").value_or(0)));
+    readProblem(problem, refusal);
     return refusal;
 }
 

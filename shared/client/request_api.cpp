@@ -37,7 +37,8 @@ Query queryOf(const RequestFilter &filter)
                     {names::search, filter.search},
                     {names::since, textOf(filter.since)},
                     {names::until, textOf(filter.until)},
-                    {names::withSummary, filter.withSummary ? u"true"_s : QString()}});
+                    {names::withSummary, filter.withSummary ? u"true"_s : QString()},
+                    {names::foldSets, filter.foldsSets ? u"true"_s : QString()}});
 }
 
 constexpr QStringView seenWarningsMember = u"seen_warnings";
@@ -192,10 +193,9 @@ ApiCall readCall(const RequestDraft &draft, const QStringList &keys, const KeyTe
     return creation(contract::pathOf(routes::requestsRead), key, json.take());
 }
 
-ApiCall undoCall(const QUuid &id, const UndoDraft &draft, const KeyText &key)
+void writeUndo(JsonWriter &json, const UndoDraft &draft)
 {
-    JsonWriter json;
-    json.beginObject().field(u"justification", draft.justification);
+    json.field(u"justification", draft.justification);
     if (draft.notBefore)
         json.field(u"not_before", *draft.notBefore, codec::TimeFormat::Tn);
     if (draft.correctsId)
@@ -206,7 +206,57 @@ ApiCall undoCall(const QUuid &id, const UndoDraft &draft, const KeyText &key)
         json.field(u"set_id", *draft.setId);
     if (draft.setSize)
         json.field(u"set_size", *draft.setSize);
+}
+
+ApiCall undoCall(const QUuid &id, const UndoDraft &draft, const KeyText &key)
+{
+    JsonWriter json;
+    writeUndo(json.beginObject(), draft);
     return creation(contract::pathOf(routes::requestUndo, id), key, json.endObject().take());
+}
+
+QByteArray setBody(const SetDraft &set)
+{
+    static const QMap<SetType, QString> typeNames{
+        {SetType::Patch, u"patch"_s}, {SetType::Read, u"read"_s}, {SetType::Undo, u"undo"_s}};
+    JsonWriter json;
+    json.beginObject().field(u"type", typeNames.value(set.type)).key(u"requests").beginArray();
+    for (const auto &[draft, values, keys] : set.members) {
+        json.beginObject();
+        if (set.type == SetType::Undo) {
+            json.field(u"undoes_id", draft.undoesId.value());
+            writeUndo(json, {.justification = draft.justification,
+                             .notBefore = draft.notBefore,
+                             .overwriteNewer = draft.overwriteNewer});
+        } else {
+            writeDraft(json, draft);
+        }
+        if (set.type == SetType::Patch)
+            writeValues(json, values);
+        if (set.type == SetType::Read)
+            json.field(u"target_keys", keys);
+        json.endObject();
+    }
+    return json.endArray().endObject().take();
+}
+
+core::Result<SetCheck> setCheckFrom(const codec::JsonNode &node)
+{
+    const auto members = node.member(u"members");
+    if (!members || !members->isArray())
+        return core::failure(core::ErrorCode::InvalidValue, u"must be an array"_s, u"/members"_s);
+    SetCheck check;
+    for (const codec::JsonNode &element : members->elements()) {
+        codec::ObjectReader reader(element, codec::Strictness::Lenient);
+        MemberCheck &member = check.members.emplace_back();
+        api::readValue(reader, u"preview"_s, member.preview);
+        api::readValue(reader, u"undo_preview"_s, member.undoPreview);
+        if (const auto problem = reader.object(u"problem"))
+            member.refusal = refusalOf(*problem);
+        if (const auto read = reader.finish(); !read)
+            return core::failure(read);
+    }
+    return check;
 }
 
 ApiCall signedCall(const SignedDraft &draft, const KeyText &key)
@@ -260,6 +310,23 @@ bool isUnseenComment(const ApiError &error)
            pointsAtMember(error, seenCommentsMember);
 }
 
+bool isUnseenNews(const ApiError &error)
+{
+    return error.error.code == core::ErrorCode::PreconditionFailed &&
+           pointsAtMember(error, u"seen");
+}
+
+std::optional<std::size_t> refusedMemberOf(const ApiError &error)
+{
+    for (const core::ErrorDetail &detail : error.error.details) {
+        bool isIndex = false;
+        const std::size_t index = detail.pointer.section(u'/', 2, 2).toUInt(&isIndex);
+        if (isIndex && detail.pointer.startsWith(u"/requests/"))
+            return index;
+    }
+    return std::nullopt;
+}
+
 QStringList colleagueCommentIds(const api::AccessRequest &request)
 {
     QStringList ids;
@@ -290,6 +357,25 @@ RequestApi::RequestApi(const BrokerClient &broker)
       submitPatch(broker, patchCall), checkPatch(broker, patchCheckCall),
       submitDelete(broker, secretDeleteCall), submitRead(broker, readCall),
       submitSigned(broker, signedCall),
+      checkSet(
+          broker,
+          [](const SetDraft &set) {
+              return ApiCall{.method = "POST",
+                             .path = contract::pathOf(routes::requestSetsCheck),
+                             .body = setBody(set)};
+          },
+          setCheckFrom),
+      submitSet(broker,
+                [](const SetDraft &set, const KeyText &key) {
+                    return creation(contract::pathOf(routes::requestSets), key, setBody(set));
+                }),
+      previewDecision(broker,
+                      [](const api::DecisionPreviewInput &input) {
+                          return ApiCall{.method = "POST",
+                                         .path = contract::pathOf(routes::decisionsPreview),
+                                         .body = api::creationBody(input)};
+                      }),
+      decide(broker, creationAt(routes::decisions)),
       reject(broker, callWithText(routes::requestReject, u"reason")),
       cancel(broker,
              [](const QUuid &id, const KeyText &key) {

@@ -1,6 +1,7 @@
 // Typed client for access requests. Values are revealed through BrokerClient::reveal.
 #pragma once
 
+#include "shared/api/decision.h"
 #include "shared/api/explanation.h"
 #include "shared/api/overview.h"
 #include "shared/api/secret_details.h"
@@ -41,6 +42,8 @@ struct RequestFilter
     /// name.
     QString search = {};
     bool withSummary = false;
+    /// One entry for each set, whose summary describes the whole set. Requires `withSummary`.
+    bool foldsSets = false;
 };
 
 struct ApprovalVote
@@ -114,6 +117,47 @@ struct UndoDraft
     std::optional<std::int64_t> setSize = {};
 };
 
+/// One request of a set, before it's submitted.
+struct SetMemberDraft
+{
+    /// An undo uses only `undoesId`, `justification`, `notBefore` and `overwriteNewer`.
+    RequestDraft draft = {};
+    /// For a change. In a check, an empty value stands in for one that isn't known yet.
+    std::vector<PatchValue> values = {};
+    /// For a read. Without keys, it covers the whole secret.
+    QStringList keys = {};
+};
+
+enum class SetType { Patch, Read, Undo };
+
+struct SetDraft
+{
+    SetType type = SetType::Patch;
+    std::vector<SetMemberDraft> members = {};
+};
+
+/// What the server found out about one member of a draft.
+struct MemberCheck
+{
+    /// For a change or a read, if the caller may list the secret.
+    std::optional<api::RequestPreview> preview = {};
+    std::optional<api::UndoPreview> undoPreview = {};
+    /// Why submitting this member would fail, with pointers into the member's own body.
+    std::optional<ApiError> refusal = {};
+};
+
+struct SetCheck
+{
+    /// In the order of the draft.
+    std::vector<MemberCheck> members = {};
+};
+
+/// Returns the index of the member that an error from `submitSet` is about, if any.
+[[nodiscard]] std::optional<std::size_t> refusedMemberOf(const ApiError &error);
+
+/// Whether the server refused a decision because of something that its `seen` token lacks.
+[[nodiscard]] bool isUnseenNews(const ApiError &error);
+
 struct NewLink
 {
     api::ValueLink link = {};
@@ -160,6 +204,13 @@ public:
     /// If no keys are given, the request covers the whole secret.
     const Method<api::AccessRequest, RequestDraft, QStringList, KeyText> submitRead;
     const Method<api::AccessRequest, SignedDraft, KeyText> submitSigned;
+    /// Checks 1 to 50 members without creating a request.
+    const Method<SetCheck, SetDraft> checkSet;
+    /// Submits all members or none, and returns them in the order of the draft.
+    const Method<Page<api::AccessRequest>, SetDraft, KeyText> submitSet;
+    const Method<api::DecisionPreview, api::DecisionPreviewInput> previewDecision;
+    /// Decides all requests or none, and returns them in the order of their IDs in the input.
+    const Method<Page<api::AccessRequest>, api::DecisionInput, KeyText> decide;
     void approve(const QUuid &id, const ApprovalVote &vote, const KeyText &key, QObject *context,
                  ResponseCallback<api::AccessRequest> callback) const;
     /// The string is the reason.
