@@ -2,7 +2,7 @@
 // time to filter a long list, and the memory use when idle. Run by benchmarks/console.py.
 #include "console/app/console_application.h"
 #include "console/audit/audit_export.h"
-#include "console/requests/inbox_page.h"
+#include "console/requests/inbox/inbox_page.h"
 #include "console/tables/table_panel.h"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-"""Makes the same calls as resources/web/waiting_list.js and console/requests/waiting_list.cpp."""
+"""Makes the same calls as resources/web/waiting_list.js and console/requests/inbox/waiting_list.cpp."""
 
 import json
 from typing import Any, NamedTuple

@@ -6,7 +6,7 @@
 #include "console/app/notifier.h"
 #include "console/app/object_search.h"
 #include "console/app/settings_dialog.h"
-#include "console/requests/asked_value_banners.h"
+#include "console/requests/inbox/asked_value_banners.h"
 #include "console/style/icon.h"
 #include "console/style/text_style.h"
 #include "console/style/time_text.h"

@@ -1,8 +1,8 @@
 #include "console/app/notifier.h"
 
 #include "console/locks/known_locks.h"
-#include "console/requests/request_words.h"
-#include "console/requests/sets/set_text.h"
+#include "console/requests/text/request_words.h"
+#include "console/requests/text/set_text.h"
 #include "console/style/text_style.h"
 #include "console/style/time_text.h"
 #include "console/style/tr.h"

@@ -1,7 +1,7 @@
 #include "console/app/object_search.h"
 
 #include "console/app/main_window.h"
-#include "console/requests/request_words.h"
+#include "console/requests/text/request_words.h"
 #include "console/session/error_text.h"
 #include "console/style/icon.h"
 #include "console/style/text_style.h"

@@ -1,7 +1,7 @@
 #include "console/inventory/secret_content.h"
 
 #include "console/locks/known_locks.h"
-#include "console/requests/request_words.h"
+#include "console/requests/text/request_words.h"
 #include "console/style/text_style.h"
 #include "console/tables/columns.h"
 #include "console/texts/permission_text.h"

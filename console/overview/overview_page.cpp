@@ -6,7 +6,7 @@
 #include "console/pages/records.h"
 #include "console/parts/bar.h"
 #include "console/parts/section_view.h"
-#include "console/requests/request_words.h"
+#include "console/requests/text/request_words.h"
 #include "console/session/profile_store.h"
 #include "console/style/time_text.h"
 #include "console/widgets/reading_area.h"

@@ -1,6 +1,6 @@
 #include "console/policies/policy_simulator.h"
 
-#include "console/requests/explanation_text.h"
+#include "console/requests/text/explanation_text.h"
 #include "console/session/error_text.h"
 #include "console/style/tr.h"
 #include "console/texts/secret_text.h"

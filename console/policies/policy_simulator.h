@@ -4,8 +4,8 @@
 
 #include "console/forms/form_dialog.h"
 #include "console/parts/card.h"
-#include "console/requests/submit/place_fields.h"
-#include "console/requests/submit/secret_picker.h"
+#include "console/requests/fields/place_fields.h"
+#include "console/requests/fields/secret_picker.h"
 #include "console/session/name_directory.h"
 #include "console/widgets/fact_list.h"
 

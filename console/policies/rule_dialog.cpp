@@ -1,6 +1,6 @@
 #include "console/policies/rule_dialog.h"
 
-#include "console/requests/submit/access_field.h"
+#include "console/requests/fields/access_field.h"
 #include "console/texts/workflow_text.h"
 #include "shared/api/access_text.h"
 #include "shared/client/usual_channels.h"

@@ -1,5 +1,5 @@
 // Caches the requests that await the user's decision, so that an event reloads only the requests for its secret.
-// console/requests/waiting_list.cpp follows the same rules.
+// console/requests/inbox/waiting_list.cpp follows the same rules.
 import {getFirst} from './api.js';
 import {isInspectionResult, isStep, mayChangeQueue} from './event_effects.js';
 

@@ -42,6 +42,11 @@ const QMap<QString, QString> subjectOrders{
      u"style < texts session < widgets < parts < tables < forms < pages < login "
      "locks < requests < agents policies audit identity gitops < inventory < overview < app"_s}};
 
+/// The same for the subfolders of a large subject. All of its files are in a subfolder.
+const QMap<QString, QString> subfolderOrders{
+    {u"console/requests"_s, u"text < view fields < submit decide reveal < inbox"_s},
+};
+
 /// Maps each layer of the server to the others that it may include. A file's layer is its
 /// namespace.
 const QMap<QString, QStringList> layerEdges{
@@ -63,12 +68,13 @@ const QMap<QString, QStringList> layerEdges{
     {u"openapi"_s, {u"http"_s}},
     {u"sweepers"_s, {u"services"_s, u"storage"_s, u"domain"_s, u"metrics"_s, u"notify"_s}}};
 
-/// Returns -1 for a folder that is no subject.
-qsizetype rankOf(const QString &program, const QString &subject)
+/// Returns -1 for a folder that isn't in the order of its parent.
+qsizetype rankOf(const QString &parent, const QString &folder)
 {
-    const QStringList ranks = subjectOrders.value(program).split(u'<');
+    const QStringList ranks =
+        subjectOrders.value(parent, subfolderOrders.value(parent)).split(u'<');
     for (qsizetype rank = 0; rank < ranks.size(); ++rank) {
-        if (ranks[rank].split(u' ').contains(subject))
+        if (ranks[rank].split(u' ').contains(folder))
             return rank;
     }
     return -1;
@@ -91,17 +97,38 @@ bool mayIncludeLayer(const QString &from, const QString &to)
     return from == to || from == "app"_L1 || layerEdges.value(from).contains(to);
 }
 
+bool mayIncludeSibling(const QString &parent, const QString &from, const QString &to)
+{
+    const qsizetype rank = rankOf(parent, to);
+    return from == to || (rank >= 0 && rank < rankOf(parent, from));
+}
+
+/// True if the tables above have a place for the file's folder.
+bool isInKnownFolder(const QStringList &path)
+{
+    if (path[0] == "shared"_L1)
+        return sharedEdges.contains(path[1]);
+    if (!subjectOrders.contains(path[0]) || path.size() == 2)
+        return true;
+    const QString subject = path[0] + u'/' + path[1];
+    return rankOf(path[0], path[1]) >= 0 &&
+           (!subfolderOrders.contains(subject) || rankOf(subject, path[2]) >= 0);
+}
+
 bool mayIncludeFolder(const QStringList &from, const QStringList &to)
 {
     if (from[0] != to[0])
         return (to[0] == "shared"_L1) || (from[0] == "console"_L1 && to[0] == "cmake"_L1);
     // A file beside the subjects stands above them.
-    if (from[1] == to[1] || from.size() == 2)
+    if (from.size() == 2)
         return true;
+    if (from[1] == to[1]) {
+        const QString subject = from[0] + u'/' + from[1];
+        return !subfolderOrders.contains(subject) || mayIncludeSibling(subject, from[2], to[2]);
+    }
     if (from[0] == "shared"_L1)
         return sharedEdges.value(from[1]).contains(to[1]);
-    const qsizetype rank = rankOf(to[0], to[1]);
-    return rank >= 0 && rank < rankOf(from[0], from[1]);
+    return mayIncludeSibling(from[0], from[1], to[1]);
 }
 
 /// Returns the forbidden includes of one file, one per line.
@@ -111,11 +138,7 @@ QStringList forbiddenIncludes(const QString &path, const QString &text)
                                             QRegularExpression::MultilineOption);
     const QStringList from = path.split(u'/');
     QStringList errors;
-    const bool isUnknown =
-        from[0] == "shared"_L1
-            ? !sharedEdges.contains(from[1])
-            : subjectOrders.contains(from[0]) && from.size() > 2 && rankOf(from[0], from[1]) < 0;
-    if (isUnknown)
+    if (!isInKnownFolder(from))
         errors.append(u"%1: the folder is not in the tables of this test"_s.arg(path));
     for (const QRegularExpressionMatch &match : include.globalMatch(text)) {
         const QString target = match.captured(1);
@@ -196,6 +219,10 @@ private Q_SLOTS:
         row("cli/core/x.cpp", "cli", "cli/requests/y.h", true);
         row("console/pages/x.cpp", "console", "console/app/y.h", true);
         row("console/app/x.cpp", "console", rule, true);
+        row("console/requests/text/x.cpp", "console", "console/requests/view/y.h", true);
+        row("console/requests/submit/x.cpp", "console", "console/requests/decide/y.h", true);
+        row("console/requests/x.cpp", "console", "shared/core/y.h", true);
+        row("console/requests/inbox/x.cpp", "console", "console/requests/decide/y.h", false);
         row("server/requests/x.cpp", "domain", "shared/core/y.h", false);
         row("server/requests/submit/x.cpp", "services", "server/requests/expiry.h", false);
         row("server/requests/x.cpp", "handlers", http, false);

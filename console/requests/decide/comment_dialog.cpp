@@ -1,6 +1,6 @@
 #include "console/requests/decide/comment_dialog.h"
 
-#include "console/requests/decide/vote_parts.h"
+#include "console/requests/view/vote_parts.h"
 #include "console/style/text_style.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #include "console/requests/decide/confirm_removal_dialog.h"
 
 #include "console/parts/action.h"
-#include "console/requests/decide/vote_parts.h"
+#include "console/requests/view/vote_parts.h"
 #include "console/style/text_style.h"
 #include "shared/api/access_text.h"
 

@@ -1,9 +1,9 @@
 #include "console/requests/decide/decide_request_dialog.h"
 
-#include "console/requests/decide/vote_parts.h"
-#include "console/requests/decision_text.h"
-#include "console/requests/request_words.h"
-#include "console/requests/timeline_text.h"
+#include "console/requests/text/decision_text.h"
+#include "console/requests/text/request_words.h"
+#include "console/requests/text/timeline_text.h"
+#include "console/requests/view/vote_parts.h"
 #include "console/session/error_text.h"
 #include "console/style/text_style.h"
 #include "console/style/time_text.h"

@@ -4,7 +4,7 @@
 
 #include "console/locks/order_view.h"
 #include "console/requests/decide/decision_dialog.h"
-#include "console/requests/request_view.h"
+#include "console/requests/view/request_view.h"
 #include "console/session/session.h"
 
 #include <QPlainTextEdit>

@@ -1,7 +1,7 @@
 #include "console/requests/decide/emergency_dialog.h"
 
-#include "console/requests/decide/vote_parts.h"
-#include "console/requests/decision_text.h"
+#include "console/requests/text/decision_text.h"
+#include "console/requests/view/vote_parts.h"
 #include "console/session/error_text.h"
 #include "console/style/text_style.h"
 #include "console/texts/key_text.h"

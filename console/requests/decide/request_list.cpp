@@ -1,9 +1,9 @@
 #include "console/requests/decide/request_list.h"
 
 #include "console/parts/card.h"
-#include "console/requests/batch_text.h"
-#include "console/requests/decision_text.h"
-#include "console/requests/request_words.h"
+#include "console/requests/text/batch_text.h"
+#include "console/requests/text/decision_text.h"
+#include "console/requests/text/request_words.h"
 #include "console/style/text_style.h"
 #include "console/style/time_text.h"
 #include "console/style/tr.h"

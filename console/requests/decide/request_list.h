@@ -1,7 +1,7 @@
 // The requests that one confirmation covers, each with its keys, warnings and comments.
 #pragma once
 
-#include "console/requests/warning_notes.h"
+#include "console/requests/view/warning_notes.h"
 
 #include <QCheckBox>
 #include <QLabel>

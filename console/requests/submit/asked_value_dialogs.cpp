@@ -2,9 +2,9 @@
 
 #include "console/locks/known_locks.h"
 #include "console/locks/plain_question.h"
-#include "console/requests/submit/key_card.h"
-#include "console/requests/submit/value_file.h"
-#include "console/requests/submit/value_question.h"
+#include "console/requests/fields/key_card.h"
+#include "console/requests/fields/value_file.h"
+#include "console/requests/fields/value_question.h"
 #include "console/style/text_style.h"
 #include "console/style/time_text.h"
 #include "console/style/tr.h"

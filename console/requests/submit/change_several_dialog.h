@@ -2,7 +2,7 @@
 // keys and values, and gets its own request. The requests can form a set.
 #pragma once
 
-#include "console/requests/submit/key_value_editor.h"
+#include "console/requests/fields/key_value_editor.h"
 #include "console/requests/submit/request_form.h"
 #include "console/widgets/notice_bar.h"
 #include "shared/api/secret_details.h"

@@ -1,6 +1,6 @@
 #include "console/requests/submit/draft_preview.h"
 
-#include "console/requests/submit/key_card.h"
+#include "console/requests/fields/key_card.h"
 #include "console/style/text_style.h"
 #include "console/style/tr.h"
 #include "console/texts/key_text.h"

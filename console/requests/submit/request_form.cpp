@@ -1,8 +1,8 @@
 #include "console/requests/submit/request_form.h"
 
 #include "console/locks/plain_question.h"
+#include "console/requests/fields/value_question.h"
 #include "console/requests/submit/draft_preview.h"
-#include "console/requests/submit/value_question.h"
 #include "console/style/text_style.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/request_text.h"

@@ -4,7 +4,7 @@
 
 #include "console/forms/form_dialog.h"
 #include "console/locks/request_sender.h"
-#include "console/requests/sets/set_submission.h"
+#include "console/requests/submit/set_submission.h"
 
 #include <QPlainTextEdit>
 

@@ -1,7 +1,7 @@
 // The draft that is saved when a request form closes. It never contains values.
 #pragma once
 
-#include "console/requests/submit/place_fields.h"
+#include "console/requests/fields/place_fields.h"
 
 #include <QJsonArray>
 

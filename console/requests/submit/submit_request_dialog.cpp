@@ -1,10 +1,10 @@
 #include "console/requests/submit/submit_request_dialog.h"
 
 #include "console/locks/plain_question.h"
-#include "console/requests/batch_text.h"
-#include "console/requests/sets/set_text.h"
+#include "console/requests/fields/value_question.h"
 #include "console/requests/submit/saved_draft.h"
-#include "console/requests/submit/value_question.h"
+#include "console/requests/text/batch_text.h"
+#include "console/requests/text/set_text.h"
 #include "console/style/time_text.h"
 #include "console/style/tr.h"
 #include "console/texts/key_text.h"

@@ -3,14 +3,14 @@
 #pragma once
 
 #include "console/forms/date_field.h"
-#include "console/requests/submit/access_field.h"
+#include "console/requests/fields/access_field.h"
+#include "console/requests/fields/key_ticks.h"
+#include "console/requests/fields/key_value_editor.h"
+#include "console/requests/fields/schedule_field.h"
+#include "console/requests/fields/secret_choice.h"
+#include "console/requests/fields/secret_list.h"
 #include "console/requests/submit/draft_preview.h"
-#include "console/requests/submit/key_ticks.h"
-#include "console/requests/submit/key_value_editor.h"
 #include "console/requests/submit/request_form.h"
-#include "console/requests/submit/schedule_field.h"
-#include "console/requests/submit/secret_choice.h"
-#include "console/requests/submit/secret_list.h"
 #include "console/session/profile_store.h"
 #include "console/style/text_style.h"
 

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "console/locks/order_view.h"
+#include "console/requests/fields/schedule_field.h"
 #include "console/requests/submit/request_form.h"
-#include "console/requests/submit/schedule_field.h"
 #include "console/session/session.h"
 #include "console/widgets/banner.h"
 

@@ -3,7 +3,7 @@
 #include "console/app/deep_link.h"
 #include "console/app/single_instance.h"
 #include "console/pages/object_page.h"
-#include "console/requests/inbox_page.h"
+#include "console/requests/inbox/inbox_page.h"
 #include "shared/core/uuid_text.h"
 #include "tests/console/support/console_fixture.h"
 #include "tests/console/support/detail_reader.h"

@@ -1,7 +1,7 @@
 // Where the keys go: Ctrl+F from every part of the window, and after a button that hides itself.
 #include "console/pages/object_page.h"
-#include "console/requests/inbox_page.h"
-#include "console/requests/submit/key_value_editor.h"
+#include "console/requests/fields/key_value_editor.h"
+#include "console/requests/inbox/inbox_page.h"
 #include "tests/console/support/admin_clicks.h"
 
 #include <QClipboard>

@@ -2,7 +2,7 @@
 #include "console/app/command_palette.h"
 #include "console/app/settings_dialog.h"
 #include "console/pages/object_page.h"
-#include "console/requests/inbox_page.h"
+#include "console/requests/inbox/inbox_page.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/detail_reader.h"
 #include "tests/console/support/proxied_fixture.h"

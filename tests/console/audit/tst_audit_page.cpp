@@ -1,7 +1,7 @@
 // Audit page: sentences, folded rows, filters, saved searches, correlated events and export of all
 // matching events.
 #include "console/audit/audit.h"
-#include "console/requests/inbox_page.h"
+#include "console/requests/inbox/inbox_page.h"
 #include "console/widgets/text_block.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/chip_clicks.h"

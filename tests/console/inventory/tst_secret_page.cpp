@@ -1,7 +1,7 @@
 // The list of secrets, and the detail of one.
 #include "console/app/command_palette.h"
 #include "console/forms/edit_dialog.h"
-#include "console/requests/inbox_page.h"
+#include "console/requests/inbox/inbox_page.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
 #include "tests/console/support/admin_clicks.h"

@@ -1,7 +1,7 @@
 // What a request does to the keys of its secret: in its form, its details and the approve dialog.
 #include "console/requests/decide/decide_batch_dialog.h"
 #include "console/requests/decide/emergency_dialog.h"
-#include "console/requests/inbox_page.h"
+#include "console/requests/inbox/inbox_page.h"
 #include "console/requests/submit/submit_request_dialog.h"
 #include "console/requests/submit/undo_dialog.h"
 #include "console/widgets/banner.h"

@@ -2,7 +2,7 @@
 // `dev/`. Dora sits at the console. Her colleague Carl signs with a key that the fixture has.
 #pragma once
 
-#include "console/requests/inbox_page.h"
+#include "console/requests/inbox/inbox_page.h"
 #include "console/requests/submit/submit_request_dialog.h"
 #include "shared/lock/new_order.h"
 #include "tests/console/support/proxied_fixture.h"

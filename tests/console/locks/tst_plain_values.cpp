@@ -1,8 +1,8 @@
 // On a machine with a lock file, the server does not choose where a plain value goes, and no text
 // of a requester hides what the user signs. SB_TEST_PICTURES names a folder for pictures.
 #include "console/forms/confirm_dialog.h"
-#include "console/requests/asked_value_banners.h"
 #include "console/requests/decide/emergency_dialog.h"
+#include "console/requests/inbox/asked_value_banners.h"
 #include "console/requests/submit/asked_value_dialogs.h"
 #include "console/requests/submit/change_several_dialog.h"
 #include "tests/console/locks/dialog_parts.h"

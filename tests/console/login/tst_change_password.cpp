@@ -1,6 +1,6 @@
 // Password changes. A required one follows the login directly and blocks everything else.
 #include "console/login/change_password_dialog.h"
-#include "console/requests/inbox_page.h"
+#include "console/requests/inbox/inbox_page.h"
 #include "tests/console/support/admin_clicks.h"
 
 #include <QPushButton>

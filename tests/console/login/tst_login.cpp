@@ -1,6 +1,6 @@
 // Login, logout and their errors, and the window around them.
 #include "console/forms/confirm_dialog.h"
-#include "console/requests/inbox_page.h"
+#include "console/requests/inbox/inbox_page.h"
 #include "shared/client/http_client.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/scripted_broker.h"

@@ -1,7 +1,7 @@
 // An action that needs a recent sign-in asks for it, and then continues by itself.
 #include "console/login/reauthentication_dialog.h"
 #include "console/requests/decide/decide_request_dialog.h"
-#include "console/requests/inbox_page.h"
+#include "console/requests/inbox/inbox_page.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/own_factor.h"
 #include "tests/support/fakes/scripted_provider.h"

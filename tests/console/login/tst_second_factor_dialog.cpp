@@ -3,7 +3,7 @@
 #include "console/login/change_password_dialog.h"
 #include "console/login/second_factor_dialog.h"
 #include "console/pages/object_page.h"
-#include "console/requests/inbox_page.h"
+#include "console/requests/inbox/inbox_page.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/detail_reader.h"
 #include "tests/console/support/own_factor.h"

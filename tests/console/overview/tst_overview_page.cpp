@@ -1,7 +1,7 @@
 // The overview: its lines, what it says without an answer or a permission, and how often it asks.
 #include "console/overview/attention.h"
 #include "console/parts/action.h"
-#include "console/requests/inbox_page.h"
+#include "console/requests/inbox/inbox_page.h"
 #include "shared/model/permission.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/cut_texts.h"

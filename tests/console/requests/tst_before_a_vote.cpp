@@ -1,5 +1,5 @@
 // Before voting, a user must have selected the request and had its location and warnings in view.
-#include "console/requests/inbox_page.h"
+#include "console/requests/inbox/inbox_page.h"
 #include "shared/core/uuid_text.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/detail_reader.h"

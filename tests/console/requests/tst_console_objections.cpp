@@ -1,5 +1,5 @@
 // Nobody approves past a colleague's comment. All clients run the same table of cases.
-#include "console/requests/inbox_page.h"
+#include "console/requests/inbox/inbox_page.h"
 #include "tests/architecture/source_tree.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/proxied_fixture.h"

@@ -1,9 +1,9 @@
 // What keeps a form or a confirmation from sending something that the user didn't intend, and a
 // failure from looking like a success. SB_TEST_PICTURES=FOLDER saves screenshots.
-#include "console/requests/batch_text.h"
 #include "console/requests/decide/decide_batch_dialog.h"
-#include "console/requests/inbox_page.h"
+#include "console/requests/inbox/inbox_page.h"
 #include "console/requests/submit/change_several_dialog.h"
+#include "console/requests/text/batch_text.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/proxied_fixture.h"
 #include "tests/console/support/sample_sets.h"

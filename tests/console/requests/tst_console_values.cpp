@@ -1,6 +1,6 @@
 // Doubtful values are pointed out to whoever enters them and to approvers, in the right colour.
 #include "console/forms/confirm_dialog.h"
-#include "console/requests/inbox_page.h"
+#include "console/requests/inbox/inbox_page.h"
 #include "console/requests/submit/asked_value_dialogs.h"
 #include "console/requests/submit/change_several_dialog.h"
 #include "tests/console/support/admin_clicks.h"

@@ -1,6 +1,6 @@
 // Approval and rejection: only on purpose, only once, and never after another approver's decision.
 #include "console/requests/decide/decide_request_dialog.h"
-#include "console/requests/inbox_page.h"
+#include "console/requests/inbox/inbox_page.h"
 #include "console/widgets/fact_area.h"
 #include "shared/core/uuid_text.h"
 #include "tests/console/support/admin_clicks.h"

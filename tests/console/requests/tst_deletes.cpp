@@ -1,6 +1,6 @@
 // The console requests, decides and undoes the delete of a secret, which a real agent carries out.
 #include "console/requests/decide/decide_request_dialog.h"
-#include "console/requests/inbox_page.h"
+#include "console/requests/inbox/inbox_page.h"
 #include "console/requests/submit/delete_dialog.h"
 #include "console/requests/submit/undo_dialog.h"
 #include "tests/console/support/admin_clicks.h"

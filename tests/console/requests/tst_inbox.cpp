@@ -2,7 +2,7 @@
 #include "console/app/command_palette.h"
 #include "console/forms/confirm_dialog.h"
 #include "console/requests/decide/decide_batch_dialog.h"
-#include "console/requests/inbox_page.h"
+#include "console/requests/inbox/inbox_page.h"
 #include "console/style/time_text.h"
 #include "shared/core/uuid_text.h"
 #include "tests/console/support/admin_clicks.h"

@@ -1,6 +1,6 @@
 // The inbox by keyboard, for screen readers, in a narrow window, with long lists and with odd
 // names.
-#include "console/requests/inbox_page.h"
+#include "console/requests/inbox/inbox_page.h"
 #include "shared/core/uuid_text.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/painted_texts.h"

@@ -1,8 +1,8 @@
 // Follows a secret value through the console: received over TLS, shown, copied and closed.
 // Afterwards this process must not contain it in any encoding, not even in memory that Qt has
 // freed.
-#include "console/requests/decide/reveal_dialog.h"
-#include "console/requests/inbox_page.h"
+#include "console/requests/inbox/inbox_page.h"
+#include "console/requests/reveal/reveal_dialog.h"
 #include "console/widgets/secret_clipboard.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/scripted_broker.h"

@@ -2,7 +2,7 @@
 #include "console/login/reauthentication_dialog.h"
 #include "console/requests/decide/decide_batch_dialog.h"
 #include "console/requests/decide/emergency_dialog.h"
-#include "console/requests/inbox_page.h"
+#include "console/requests/inbox/inbox_page.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/proxied_fixture.h"
 #include "tests/support/broker/executed_change.h"

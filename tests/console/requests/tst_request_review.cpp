@@ -1,6 +1,6 @@
 // What approvers see on the request page and in its confirmations, on a laptop screen.
 // SB_TEST_PICTURES=FOLDER saves screenshots in both themes.
-#include "console/requests/inbox_page.h"
+#include "console/requests/inbox/inbox_page.h"
 #include "console/style/time_text.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/detail_reader.h"

@@ -2,9 +2,9 @@
 // SB_TEST_PICTURES=FOLDER saves screenshots.
 #include "console/requests/decide/decide_batch_dialog.h"
 #include "console/requests/decide/emergency_dialog.h"
-#include "console/requests/inbox_page.h"
-#include "console/requests/sets/undo_set_dialog.h"
-#include "console/requests/sets/whole_set_dialog.h"
+#include "console/requests/decide/whole_set_dialog.h"
+#include "console/requests/inbox/inbox_page.h"
+#include "console/requests/submit/undo_set_dialog.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/console_fixture.h"
 #include "tests/console/support/detail_reader.h"

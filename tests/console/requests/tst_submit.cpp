@@ -1,6 +1,6 @@
 // Requests to write and read secrets. The input arrives unchanged, and values stay hidden and are
 // not stored.
-#include "console/requests/inbox_page.h"
+#include "console/requests/inbox/inbox_page.h"
 #include "console/requests/submit/submit_request_dialog.h"
 #include "console/widgets/secret_lines.h"
 #include "shared/core/uuid_text.h"

@@ -1,8 +1,8 @@
 #include "tests/console/screenshots/approval_tour.h"
 
 #include "console/pages/object_page.h"
-#include "console/requests/decide/reveal_dialog.h"
-#include "console/requests/inbox_page.h"
+#include "console/requests/inbox/inbox_page.h"
+#include "console/requests/reveal/reveal_dialog.h"
 #include "shared/core/uuid_text.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/detail_reader.h"

@@ -1,7 +1,7 @@
 // The pictures of the manual. The scene of each main page is in tests/console/support/scenes.cpp.
 #include "tests/console/screenshots/manual_tour.h"
 
-#include "console/requests/inbox_page.h"
+#include "console/requests/inbox/inbox_page.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/scenes.h"
 #include "tests/console/support/settle.h"

@@ -3,7 +3,7 @@
 #include "console/agents/create_agent_dialog.h"
 #include "console/pages/object_page.h"
 #include "console/pages/records.h"
-#include "console/requests/inbox_page.h"
+#include "console/requests/inbox/inbox_page.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/chip_clicks.h"
 #include "tests/console/support/detail_reader.h"

@@ -1,7 +1,7 @@
 #include "tests/console/screenshots/set_tour.h"
 
 #include "console/pages/object_page.h"
-#include "console/requests/inbox_page.h"
+#include "console/requests/inbox/inbox_page.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/sample_sets.h"
 

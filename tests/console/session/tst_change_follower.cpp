@@ -1,5 +1,5 @@
 // When the console loads a list again after changes on the server.
-#include "console/requests/inbox_page.h"
+#include "console/requests/inbox/inbox_page.h"
 #include "console/session/change_follower.h"
 #include "tests/console/support/console_fixture.h"
 #include "tests/console/support/scripted_broker.h"

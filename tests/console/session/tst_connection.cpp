@@ -1,6 +1,6 @@
 // Rules for sending data to a server, and behaviour with unreliable servers.
 #include "console/audit/audit_export.h"
-#include "console/requests/inbox_page.h"
+#include "console/requests/inbox/inbox_page.h"
 #include "console/style/time_text.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/scripted_broker.h"

@@ -1,6 +1,6 @@
 // Which events make the console load what.
 #include "console/requests/decide/decide_request_dialog.h"
-#include "console/requests/inbox_page.h"
+#include "console/requests/inbox/inbox_page.h"
 #include "console/session/event_effects.h"
 #include "shared/core/uuid_text.h"
 #include "tests/console/support/admin_clicks.h"

@@ -4,7 +4,7 @@
 #include "console/forms/confirm_dialog.h"
 #include "console/forms/edit_dialog.h"
 #include "console/pages/object_page.h"
-#include "console/requests/inbox_page.h"
+#include "console/requests/inbox/inbox_page.h"
 #include "console/requests/submit/submit_request_dialog.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/settle.h"

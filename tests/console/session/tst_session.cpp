@@ -1,6 +1,6 @@
 // Expired sessions, locked windows and unreachable servers. No input is lost and every state is
 // shown.
-#include "console/requests/inbox_page.h"
+#include "console/requests/inbox/inbox_page.h"
 #include "console/session/name_directory.h"
 #include "tests/console/support/console_fixture.h"
 #include "tests/console/support/scripted_broker.h"

@@ -1,7 +1,7 @@
 #include "tests/console/support/console_fixture.h"
 
 #include "console/forms/change_preview.h"
-#include "console/requests/inbox_page.h"
+#include "console/requests/inbox/inbox_page.h"
 #include "tests/console/support/settle.h"
 #include "tests/support/deadline.h"
 #include "tests/support/services/own_cluster.h"

@@ -28,14 +28,14 @@
 #include "console/requests/decide/decide_batch_dialog.h"
 #include "console/requests/decide/decide_request_dialog.h"
 #include "console/requests/decide/emergency_dialog.h"
-#include "console/requests/decide/reveal_dialog.h"
-#include "console/requests/sets/undo_set_dialog.h"
-#include "console/requests/sets/whole_set_dialog.h"
+#include "console/requests/decide/whole_set_dialog.h"
+#include "console/requests/reveal/reveal_dialog.h"
 #include "console/requests/submit/asked_value_dialogs.h"
 #include "console/requests/submit/change_several_dialog.h"
 #include "console/requests/submit/delete_dialog.h"
 #include "console/requests/submit/submit_request_dialog.h"
 #include "console/requests/submit/undo_dialog.h"
+#include "console/requests/submit/undo_set_dialog.h"
 
 namespace sb::test {
 

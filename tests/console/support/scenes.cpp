@@ -1,6 +1,6 @@
 #include "tests/console/support/scenes.h"
 
-#include "console/requests/inbox_page.h"
+#include "console/requests/inbox/inbox_page.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/settle.h"
 

@@ -1,6 +1,6 @@
 // Search, column filters and export of lists that are only partly loaded.
 #include "console/pages/object_page.h"
-#include "console/requests/inbox_page.h"
+#include "console/requests/inbox/inbox_page.h"
 #include "console/tables/filter_chips.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/proxied_fixture.h"

@@ -1,9 +1,9 @@
 // Status texts of requests and agents.
 #include "console/agents/agents.h"
 #include "console/pages/records.h"
-#include "console/requests/decision_text.h"
-#include "console/requests/request_words.h"
-#include "console/requests/timeline_text.h"
+#include "console/requests/text/decision_text.h"
+#include "console/requests/text/request_words.h"
+#include "console/requests/text/timeline_text.h"
 #include "console/style/time_text.h"
 #include "console/texts/link_text.h"
 #include "shared/api/generated_text.h"

@@ -1,0 +1,310 @@
+#include "console/requests/inbox/inbox_model.h"
+
+#include "console/requests/text/batch_text.h"
+#include "console/requests/text/request_columns.h"
+#include "console/requests/text/set_text.h"
+#include "console/style/text_style.h"
+#include "console/style/time_text.h"
+#include "console/style/tr.h"
+#include "console/texts/key_text.h"
+#include "shared/api/alike_requests.h"
+
+#include <algorithm>
+#include <map>
+#include <tuple>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+using api::AccessRequest;
+
+namespace {
+
+bool isMoreUrgent(const AccessRequest &left, const AccessRequest &right)
+{
+    const auto rank = [](const AccessRequest &request) {
+        return std::tuple(-urgencyOf(request), request.createdAt.micros, request.id);
+    };
+    return rank(left) < rank(right);
+}
+
+/// Returns the column whose text the filter searches and Ctrl+C copies.
+Column<AccessRequest> wholeRequestColumn(const NameOf &projectName)
+{
+    return {.id = u"request"_s,
+            .title = tr("Request"),
+            .text =
+                [projectName](const AccessRequest &request) {
+                    const api::RequestSummary summary = summaryOf(request);
+                    QStringList parts{requesterText(request), summary.action, summary.place,
+                                      keysText(request), request.justification};
+                    for (const api::RequestTag &tag : summary.tags)
+                        parts.append(tag.text);
+                    parts << projectText(request, projectName)
+                          << request.environment.value_or(QString()) << storeText(request)
+                          << statusOf(request).text << core::toText(request.id);
+                    return parts.join(u'\t');
+                },
+            .isName = true,
+            .isFirstOrder = true,
+            .less = isMoreUrgent};
+}
+
+std::vector<Column<AccessRequest>> inboxColumns(const NameOf &projectName)
+{
+    std::vector<Column<AccessRequest>> columns{wholeRequestColumn(projectName)};
+    for (Column<AccessRequest> &column : requestColumns(projectName)) {
+        column.isHidden = true;
+        columns.push_back(std::move(column));
+    }
+    return columns;
+}
+
+void addChip(std::vector<Chip> &chips, const QString &text, Tone tone)
+{
+    if (std::ranges::none_of(chips, [&](const Chip &chip) {
+            return chip.text.compare(text, Qt::CaseInsensitive) == 0;
+        }))
+        chips.push_back({.text = text, .tone = tone});
+}
+
+Tone toneOfTag(const AccessRequest &request, const api::RequestTag &tag)
+{
+    if (request.deletesSecret && tag.text == "delete"_L1)
+        return Tone::Bad;
+    return toneOfLevel(tag.level) == Tone::Info ? Tone::Neutral : toneOfLevel(tag.level);
+}
+
+void addTags(const AccessRequest &request, std::vector<Chip> &chips)
+{
+    for (const api::RequestSummary summary = summaryOf(request);
+         const api::RequestTag &tag : summary.tags) {
+        // Skip these two tags, which the row already shows in another way.
+        if (tag.code != "production"_L1 && tag.text != "waiting for its set"_L1)
+            addChip(chips, oneLine(tag.text), toneOfTag(request, tag));
+    }
+    const std::chrono::seconds left(request.expiresAt.seconds() - currentTime().seconds());
+    if (request.isPending() && left < std::chrono::hours(1))
+        addChip(chips, tr("expires in %1").arg(spanText(left)), Tone::Warning);
+    if (request.isSigned())
+        addChip(chips, tr("Locked"), Tone::Neutral);
+}
+
+std::optional<ShownStatus> statusOfRow(const AccessRequest &first, bool isBatch)
+{
+    if (isBatch && first.set && first.isPatch())
+        return first.isPending() && first.set->isFull() ? std::nullopt
+                                                        : std::optional(statusOfSet(*first.set));
+    if (needsApproval(first))
+        return std::nullopt;
+    ShownStatus status = statusOf(first);
+    // The pending review already has a red tag, so keep the status neutral instead of adding a
+    // second one.
+    if (first.isToReview() && first.status == api::RequestStatus::Executed &&
+        status.text == labelOfRequestStatus(first.status))
+        status.tone = Tone::Neutral;
+    return status;
+}
+
+/// Returns the chip for a set's member that has its own row. It must still reveal whether the set
+/// has failed.
+Chip chipOfMember(const AccessRequest &member)
+{
+    const ShownStatus status = statusOfSet(member.set.value_or(api::RequestSet()));
+    if (member.isPatch() && status.tone == Tone::Bad)
+        return {tr("set: %1").arg(status.text), Tone::Bad};
+    return {tr("in a set"), Tone::Neutral};
+}
+
+/// Returns the row's chips: Production first, and then the most serious, because the last ones may
+/// not fit.
+std::vector<Chip> chipsOfRow(const AccessRequest &first, const RequestBatch &batch)
+{
+    std::vector<Chip> chips;
+    addTags(first, chips);
+    for (const AccessRequest &request : batch.requests)
+        addTags(request, chips);
+    if (batch.different > 0)
+        addChip(chips, counted(batch.different, tr("is different"), tr("are different")),
+                Tone::Info);
+    if (batch.requests.empty() && isInSet(first))
+        chips.push_back(chipOfMember(first));
+    std::ranges::stable_sort(chips, std::greater(),
+                             [](const Chip &chip) { return severityOf(chip.tone); });
+    // Red tags, comments and value problems go before the status, because an approver must not miss
+    // them.
+    const auto isVital = [](const Chip &chip) {
+        return chip.tone == Tone::Bad || chip.text == "comment"_L1 ||
+               chip.text == "value problem"_L1;
+    };
+    const auto vital = std::ranges::stable_partition(chips, isVital).begin() - chips.begin();
+    // Only two tags are sure to fit, so “Production” follows them if there are several.
+    const bool isCrowded = vital > 1 && chips.begin()[vital - 1].tone != Tone::Bad;
+    // Shorten this tag, so that the comment that an emergency approval overrode fits next to it.
+    const auto review = std::ranges::find(chips, u"emergency to review"_s, &Chip::text);
+    if (isCrowded && review != chips.end())
+        review->text = tr("needs review");
+    if (const auto status = statusOfRow(first, !batch.requests.empty())) {
+        std::erase_if(
+            chips, [&](const Chip &chip) { return chip.text == status->text && !isVital(chip); });
+        chips.insert(chips.begin() + vital, {status->text, status->tone});
+    }
+    if (first.isProduction())
+        chips.insert(chips.begin() + (isCrowded ? vital : 0), {tr("Production"), Tone::Production});
+    return chips;
+}
+
+} // namespace
+
+InboxModel::InboxModel(const NameOf &projectName, QObject *parent)
+    : RowTableModel(inboxColumns(projectName), parent), m_projectName(projectName)
+{
+    // Batches refer to row numbers, so drop them whenever the rows change.
+    connect(this, &InboxModel::rowsAboutToBeInserted, this, &InboxModel::dropBatches);
+    connect(this, &InboxModel::rowsAboutToBeRemoved, this, &InboxModel::dropBatches);
+    connect(this, &InboxModel::modelAboutToBeReset, this, &InboxModel::dropBatches);
+}
+
+QSet<QString> InboxModel::formBatches(Grouping grouping, const QSet<QUuid> &apart)
+{
+    m_batches.clear();
+    QSet<QString> folded;
+    if (grouping != Grouping::None)
+        groupSets(grouping, apart, folded);
+    if (grouping == Grouping::ForVotes)
+        groupSimilar(apart, folded);
+    return folded;
+}
+
+void InboxModel::groupSets(Grouping grouping, const QSet<QUuid> &apart, QSet<QString> &folded)
+{
+    QHash<QUuid, Batch> sets;
+    for (int row = 0; row < rowCount(); ++row) {
+        const AccessRequest &request = at(row);
+        // For voting, only group pending members. This leaves out emergency approvals, each of
+        // which needs its own review. In other views, only group changes, because the reads in a
+        // set have nothing in common except their vote.
+        const bool isGrouped =
+            grouping == Grouping::ForVotes ? request.isPending() : request.isPatch();
+        if (!request.set || !isInSet(request) || !isGrouped)
+            continue;
+        Batch &set = sets[request.set->id];
+        (apart.contains(request.id) ? set.apart : set.rows).push_back(row);
+    }
+    for (Batch &set : sets) {
+        std::vector<int> &rows = set.rows;
+        if (rows.empty())
+            continue;
+        std::ranges::sort(rows, {}, [this](int row) { return at(row).createdAt.micros; });
+        m_batches[rows.front()] = set;
+        for (std::size_t next = 1; next < rows.size(); ++next)
+            folded.insert(rowId(rows[next]));
+    }
+}
+
+void InboxModel::groupSimilar(const QSet<QUuid> &apart, QSet<QString> &folded)
+{
+    std::map<std::tuple<QUuid, std::optional<QUuid>, std::optional<QString>>, Batch> alike;
+    for (int row = 0; row < rowCount(); ++row) {
+        const AccessRequest &request = at(row);
+        if (!request.summary || request.setId || !api::whyNotTogether(request, request).isEmpty())
+            continue;
+        Batch &batch = alike[{request.requesterId, request.projectId, request.environment}];
+        if (!request.summary->isRoutine)
+            ++batch.different;
+        else if (!apart.contains(request.id))
+            batch.rows.push_back(row);
+    }
+    for (auto &[key, all] : alike) {
+        std::ranges::sort(all.rows, {}, [this](int row) { return at(row).createdAt.micros; });
+        for (std::size_t from = 0; from + 1 < all.rows.size(); from += api::maxAtOnce) {
+            Batch &batch = m_batches[all.rows[from]];
+            batch.different = all.different;
+            batch.rows.push_back(all.rows[from]);
+            for (std::size_t next = from + 1;
+                 next < all.rows.size() && next < from + api::maxAtOnce; ++next) {
+                batch.rows.push_back(all.rows[next]);
+                folded.insert(rowId(all.rows[next]));
+            }
+        }
+    }
+}
+
+RequestBatch InboxModel::batchAt(int row) const
+{
+    const Batch batch = m_batches.value(row);
+    RequestBatch found{.different = batch.different};
+    found.requests.reserve(batch.rows.size());
+    for (const int each : batch.rows)
+        found.requests.push_back(at(each));
+    return found;
+}
+
+int InboxModel::firstOfBatch(int row) const
+{
+    for (const Batch &batch : m_batches) {
+        if (std::ranges::contains(batch.rows, row))
+            return batch.rows.front();
+    }
+    return row;
+}
+
+ListRow InboxModel::rowAt(int row) const
+{
+    return describe(row, false);
+}
+
+ListRow InboxModel::describe(int row, bool isSpoken) const
+{
+    constexpr int maxShown = 400;
+    const AccessRequest &first = at(row);
+    const api::RequestSummary summary = summaryOf(first);
+    RequestBatch batch = batchAt(row);
+    // A set's row stands for the whole set, so its tags and votes also cover members with their own
+    // row.
+    for (const Batch set = m_batches.value(row); const int member : set.apart)
+        batch.requests.push_back(at(member));
+    const bool isBatch = !batch.requests.empty();
+    // Screen readers also get the email address, because some users can choose their own display
+    // name.
+    const QString person = oneLine(isSpoken ? requesterText(first) : requesterNameText(first));
+    const QString reason = isBatch ? reasonsOf(batch.requests).join(u" · "_s) : first.justification;
+    ListRow shown{
+        .badge = {.person = requesterNameText(first)},
+        .title = isBatch ? placeOfBatch(first, m_projectName) : oneLine(summary.place),
+        .line = (isSpoken ? u"%1, %2"_s : u"%1 · %2"_s)
+                    .arg(person, isBatch ? actionOfBatch(batch.requests) : oneLine(summary.action)),
+        .note = oneLine(reason.left(maxShown))};
+    shown.chips = chipsOfRow(first, batch);
+    const bool hasVotes =
+        first.isPending() && std::ranges::all_of(batch.requests, [&](const AccessRequest &request) {
+            return voteCountText(request) == voteCountText(first);
+        });
+    const QString age =
+        spanText(std::chrono::seconds(currentTime().seconds() - first.createdAt.seconds()));
+    shown.aside = isSpoken ? tr("%1 old").arg(age) : age;
+    // Next to “change 2 secrets”, a bare “1 of 2” would seem to count secrets.
+    const QString votes = isSpoken || (isBatch && first.setId)
+                              ? tr("%1 approvals").arg(voteCountText(first))
+                              : voteCountText(first);
+    if (hasVotes)
+        shown.aside = (isSpoken ? u"%1, %2"_s : u"%1 · %2"_s).arg(votes, shown.aside);
+    return shown;
+}
+
+QVariant InboxModel::data(const QModelIndex &index, int role) const
+{
+    if ((role != Qt::AccessibleTextRole && role != Qt::ToolTipRole) || index.column() > 0 ||
+        !checkIndex(index, CheckIndexOption::IndexIsValid))
+        return RowTableModel::data(index, role);
+    const QString text = spokenText(describe(index.row(), true));
+    // Use markup, so that the tooltip wraps.
+    return role == Qt::ToolTipRole ? u"<p>%1</p>"_s.arg(text.toHtmlEscaped()) : text;
+}
+
+QString InboxModel::cellSearchText(int row, int column) const
+{
+    return column == 0 ? RowTableModel::cellSearchText(row, column) : QString();
+}
+
+} // namespace sb::console

@@ -1,0 +1,109 @@
+#include "console/requests/reveal/revealed_value.h"
+
+#include "console/session/error_text.h"
+#include "console/style/text_style.h"
+#include "console/style/time_text.h"
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QString keyOfWrap(const api::WrapInfo &wrap)
+{
+    return wrap.keyName.isEmpty() ? RevealedValue::tr("Value") : wrap.keyName;
+}
+
+OnceItem itemOfWrap(const api::WrapInfo &wrap)
+{
+    const QString name = oneLine(keyOfWrap(wrap).left(80));
+    return {.name = name, .title = Sentence().add(name, Emphasis::Mono)};
+}
+
+} // namespace
+
+RevealedValue::RevealedValue(Session &session, const QUuid &requestId, const api::WrapInfo &wrap,
+                             OrderOfValues order, QWidget *parent)
+    : SecretReveal(itemOfWrap(wrap), parent), m_session(session), m_requestId(requestId),
+      m_wrap(wrap), m_order(std::move(order))
+{
+    setObjectName(u"secret-"_s + keyOfWrap(wrap));
+    setFocusProxy(findChild<QPushButton *>(u"copy"_s));
+    findChild<QPushButton *>(u"toggle"_s)->setObjectName(u"reveal-"_s + keyOfWrap(wrap));
+    connect(this, &SecretReveal::valueWanted, this, &RevealedValue::fetch);
+    connect(&m_call, &client::CallSlot::runningChanged, this, &RevealedValue::showAbsence);
+    // Check the clock periodically, because one long timer wouldn't count the time that the
+    // computer spends asleep.
+    m_clock.callOnTimeout(this, [this] {
+        if (m_end > currentTime())
+            return;
+        m_clock.stop();
+        wipe();
+    });
+    showAbsence();
+    renewEachMinute(this, [this] { showAbsence(); });
+}
+
+void RevealedValue::update(const api::WrapInfo &wrap)
+{
+    // The list may predate the reveal, and a revealed value never becomes available again, so
+    // ignore the update.
+    if (m_wrap.consumed)
+        return;
+    m_wrap = wrap;
+    m_end = wrap.expiresAt;
+    showAbsence();
+}
+
+void RevealedValue::fetch()
+{
+    if (m_call.isRunning())
+        return;
+    QObject *context = m_call.start();
+    const auto done = m_call.ending<client::RevealedValue>(
+        [this](client::ApiResult<client::RevealedValue> response) {
+            if (response)
+                open(std::move(response->value));
+            else
+                Q_EMIT failed(problemText(response.error()));
+        });
+    m_session.broker().reveal(m_requestId, m_wrap.id, context,
+                              opening(m_order, keyOfWrap(m_wrap), done), m_order != nullptr);
+}
+
+void RevealedValue::open(core::SecretBytes value)
+{
+    // The reply may arrive after the console was locked. Then it must not reach the clipboard.
+    const bool isLocked = m_session.state() == Session::State::Locked;
+    if (!isLocked)
+        setValue(std::move(value));
+    m_wrap.consumed = true;
+    showAbsence();
+    // Wipe the value after an hour at most, so that it doesn't stay on an unattended screen.
+    constexpr std::int64_t maxShown = 3'600;
+    m_end = std::min(m_wrap.expiresAt, currentTime().plusSeconds(maxShown));
+    m_clock.start(std::chrono::seconds(1));
+    if (isLocked)
+        Q_EMIT forgotten();
+    else
+        Q_EMIT revealed();
+}
+
+bool RevealedValue::isAvailable() const
+{
+    return !m_wrap.consumed && m_wrap.expiresAt > currentTime();
+}
+
+void RevealedValue::showAbsence()
+{
+    setAbsence(isLoading()       ? tr("loading…")
+               : isAvailable()   ? tr("not revealed yet")
+               : m_wrap.consumed ? tr("already revealed")
+                                 : tr("expired"),
+               isAvailable());
+}
+
+} // namespace sb::console
+
+#include "moc_revealed_value.cpp"

@@ -1,0 +1,30 @@
+// Loads the members of a set, and lists them on a request's page.
+#pragma once
+
+#include "console/parts/card_line.h"
+#include "console/requests/text/set_text.h"
+#include "console/session/session.h"
+
+namespace sb::console {
+
+/// Fetches a set's members. One call returns everything that a page or a confirmation shows about
+/// them.
+void fetchSetMembers(Session &session, const QUuid &setId, client::CallSlot &slot,
+                     const client::ResponseCallback<SetMembers> &done);
+
+/// Returns the colleagues' comments on all members, each below a caption that names its secret.
+[[nodiscard]] Sentence commentsOnMembers(const SetMembers &members);
+/// Returns the IDs of the colleagues' comments on all members.
+[[nodiscard]] QStringList commentIdsOf(const SetMembers &members);
+
+/// Returns a line for each member, with failures first. Each name is a link, except that of
+/// `shown`.
+[[nodiscard]] std::vector<CardLine> linesOfMembers(SetMembers members, const QUuid &shown,
+                                                   const std::function<void(const QUuid &)> &open);
+/// Returns a line that counts the members that the user can't see. It is empty if there are none.
+[[nodiscard]] CardLine lineOfHiddenMembers(const SetMembers &members);
+/// Returns a line for the set's page that says where to comment or correct, or why there is no
+/// undo.
+[[nodiscard]] CardLine lineOfSetHint(const SetMembers &members);
+
+} // namespace sb::console
