@@ -23,6 +23,15 @@ struct SampleRequest
     int minutesAgo = 0;
 };
 
+void backdate(WebFixture &fixture, const QString &id, int minutes)
+{
+    fixture.broker->sql(
+        u"UPDATE access_requests SET created_at = created_at - interval '%1 minutes' WHERE id = '%2'"_s
+            .arg(minutes)
+            .arg(id)
+            .toUtf8());
+}
+
 QString submitSample(WebFixture &fixture, const SampleRequest &sample,
                      const QJsonObject &otherMembers = {})
 {
@@ -30,11 +39,7 @@ QString submitSample(WebFixture &fixture, const SampleRequest &sample,
     const QString id = fixture.submit(QString::fromUtf8(sample.who), QString::fromUtf8(sample.ref),
                                       keys.isArray() ? QJsonValue(keys.array()) : keys.object(),
                                       QString::fromUtf8(sample.why), otherMembers);
-    fixture.broker->sql(
-        u"UPDATE access_requests SET created_at = created_at - interval '%1 minutes' WHERE id = '%2'"_s
-            .arg(sample.minutesAgo)
-            .arg(id)
-            .toUtf8());
+    backdate(fixture, id, sample.minutesAgo);
     return id;
 }
 
@@ -65,12 +70,12 @@ void postTo(BrokerFixture &broker, const QString &path, const QString &who, cons
 
 void submitSampleSet(WebFixture &fixture)
 {
-    const char *const why = "Move to the new message broker, OPS-817";
-    const char *const keys = R"({"PASSWORD":"tulip-4711"})";
-    const QString id =
-        submitSample(fixture, {"tom", "shop/prod/orders", keys, why, 420}, {{u"set_size"_s, 3}});
-    for (const char *ref : {"shop/prod/shipping", "shop/prod/invoices"})
-        submitSample(fixture, {"tom", ref, keys, why, 420}, {{u"set_id"_s, id}});
+    const QStringList ids = fixture.submitSet(
+        {u"shop/prod/orders"_s, u"shop/prod/shipping"_s, u"shop/prod/invoices"_s},
+        QJsonObject{{u"PASSWORD"_s, u"tulip-4711"_s}},
+        {{u"justification"_s, u"Move to the new message broker, OPS-817"_s}}, u"tom"_s);
+    for (const QString &id : ids)
+        backdate(fixture, id, 420);
 }
 
 void submitExpiredCertificate(WebFixture &fixture)

@@ -148,8 +148,8 @@ QJsonObject PlayedStore::perform(const QJsonObject &job, const QByteArray &claim
             {u"secret"_s, reportOfSecret(secret)}};
 }
 
-QString PlayedStore::submit(const QString &who, const QString &ref, const QJsonValue &keys,
-                            QJsonObject otherMembers)
+QJsonObject PlayedStore::requestBody(const QString &ref, const QJsonValue &keys,
+                                     QJsonObject otherMembers) const
 {
     QJsonObject body = std::move(otherMembers);
     body.insert(u"target_provider_type"_s, m_type);
@@ -157,8 +157,31 @@ QString PlayedStore::submit(const QString &who, const QString &ref, const QJsonV
     body.insert(u"cluster_name"_s, m_name);
     body.insert(u"justification"_s, u"OPS-822: the database moves"_s);
     body.insert(keys.isArray() ? u"target_keys"_s : u"key_values"_s, keys);
+    return body;
+}
+
+QString PlayedStore::submit(const QString &who, const QString &ref, const QJsonValue &keys,
+                            QJsonObject otherMembers)
+{
+    const QJsonObject body = requestBody(ref, keys, std::move(otherMembers));
     return call("POST", keys.isArray() ? u"requests/read"_s : u"requests"_s, body, who)["id"_L1]
         .toString();
+}
+
+QStringList PlayedStore::submitSet(const QString &who,
+                                   const std::map<QString, QJsonObject> &changes)
+{
+    QJsonArray members;
+    for (const auto &[ref, values] : changes)
+        members.append(requestBody(ref, values));
+    const QJsonObject body{{u"type"_s, u"patch"_s}, {u"requests"_s, members}};
+    const Reply reply = m_broker.post(u"/api/v1/request-sets"_s, who, QJsonDocument(body).toJson());
+    if (reply.status != 201)
+        qFatal("%d %s", reply.status, reply.body.constData());
+    QStringList ids;
+    for (const QJsonValue each : reply.json().toArray())
+        ids.append(each[u"id"].toString());
+    return ids;
 }
 
 QString PlayedStore::idOf(const QString &ref) const

@@ -30,12 +30,16 @@ public:
     /// Submits a request, and returns its ID. A list of keys is a read, and an object is a patch.
     QString submit(const QString &who, const QString &ref, const QJsonValue &keys,
                    QJsonObject otherMembers = {});
+    /// Submits a set with these values for each path, and returns the members' IDs.
+    QStringList submitSet(const QString &who, const std::map<QString, QJsonObject> &changes);
     [[nodiscard]] QString idOf(const QString &ref) const;
 
     /// By their paths.
     std::map<QString, Secret> secrets;
 
 private:
+    [[nodiscard]] QJsonObject requestBody(const QString &ref, const QJsonValue &keys,
+                                          QJsonObject otherMembers = {}) const;
     QJsonObject call(const QByteArray &method, const QString &path, const QJsonObject &body,
                      const QString &who = QStringLiteral("admin"));
     QJsonObject post(const QString &pathBehindId, const QJsonObject &body,

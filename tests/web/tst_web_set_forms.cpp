@@ -147,9 +147,9 @@ private Q_SLOTS:
         const test::PlayedStore::Secret secret{{u"PASSWORD"_s}};
         test::PlayedStore store(broker(), u"pay"_s,
                                 {{u"pay/a"_s, secret}, {u"pay/b"_s, secret}, {u"pay/c"_s, secret}});
-        QStringList ids{store.submit(u"developer"_s, u"pay/a"_s, oneValue, {{u"set_size"_s, 3}})};
-        for (const QString &ref : {u"pay/b"_s, u"pay/c"_s})
-            ids.append(store.submit(u"developer"_s, ref, oneValue, {{u"set_id"_s, ids[0]}}));
+        const QStringList ids = store.submitSet(
+            u"developer"_s,
+            {{u"pay/a"_s, oneValue}, {u"pay/b"_s, oneValue}, {u"pay/c"_s, oneValue}});
         for (const QString &id : ids)
             broker().approve(id);
         store.work();

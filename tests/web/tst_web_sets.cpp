@@ -24,8 +24,8 @@ struct SlowSet
         : name(std::move(storeName)), store(broker, name, {secret(u"a"_s), secret(u"b"_s)})
     {
         broker.addUser(name, {u"developer"_s});
-        ids.append(submit(u"a"_s, {{u"PASSWORD"_s, u"tulip-4711"_s}}, {{u"set_size"_s, 2}}));
-        ids.append(submit(u"b"_s, secondValue, {{u"set_id"_s, ids[0]}}));
+        ids = store.submitSet(name, {{name + u"/a"_s, {{u"PASSWORD"_s, u"tulip-4711"_s}}},
+                                     {name + u"/b"_s, secondValue}});
     }
 
     [[nodiscard]] std::pair<QString, test::PlayedStore::Secret> secret(const QString &leaf) const
@@ -118,18 +118,6 @@ private Q_SLOTS:
         person.expect(u"all('.row').length === 3"_s);
         person.press(u"Approve 2…"_s);
         person.expect(listedSecrets + u" === 'mixed-5,mixed-6'"_s);
-    }
-
-    void setCanBeApprovedOnlyOnceAllMembersAreSubmitted()
-    {
-        const QStringList refs = addSecrets(u"shop/prod/late-"_s, 3);
-        const QString id = m_fixture->submitSet(refs.first(2), oneValue, 3).front();
-        test::Visitor &person = visit(u"/requests/"_s + id);
-        person.see(u"2 of 3 submitted"_s);
-        person.miss(u"Approve set…"_s);
-        m_fixture->submit(u"developer"_s, refs.last(), oneValue, u"j"_s, {{u"set_id"_s, id}});
-        person.see(u"Approve set…"_s);
-        person.see(u"Approve 3…"_s);
     }
 
     void flaggedMembersComeFirstAndSharedWarningsAppearOnce()
@@ -401,12 +389,10 @@ private Q_SLOTS:
     {
         broker().sql("UPDATE workflow_definitions SET max_access_seconds = 3600");
         const QStringList refs = addSecrets(u"shop/prod/repeated-"_s, 2);
-        const auto read = [&](const QString &ref, QJsonObject link) {
-            link.insert(u"access_seconds"_s, 3600);
-            return m_fixture->submit(u"developer"_s, ref, QJsonArray(), u"INC-9"_s, link);
-        };
-        const QString id = read(refs[0], {{u"set_size"_s, 2}});
-        const QString other = read(refs[1], {{u"set_id"_s, id}});
+        const QStringList ids =
+            m_fixture->submitSet(refs, QJsonArray(), {{u"access_seconds"_s, 3600}});
+        const QString &id = ids[0];
+        const QString &other = ids[1];
         for (const QString &each : {id, other})
             m_fixture->post(each, u"approve"_s, u"carla"_s);
         test::Visitor &person = visit(u"/requests/"_s + id, u"developer"_s);

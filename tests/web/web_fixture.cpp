@@ -32,6 +32,19 @@ QString idOfNew(const Reply &reply)
     return reply.object().value("id"_L1).toString();
 }
 
+QJsonObject requestBody(const QString &ref, const QJsonValue &keys, const QString &justification,
+                        const QJsonObject &otherMembers)
+{
+    QJsonObject body{{u"target_provider_type"_s, u"file"_s},
+                     {u"target_secret_ref"_s, ref},
+                     {u"cluster_name"_s, u"eu-1"_s},
+                     {u"justification"_s, justification},
+                     {keys.isArray() ? u"target_keys"_s : u"key_values"_s, keys}};
+    for (const QString &name : otherMembers.keys())
+        body.insert(name, otherMembers[name]);
+    return body;
+}
+
 } // namespace
 
 WebFixture::WebFixture() : mail(receiverIdentity().configuration)
@@ -158,26 +171,25 @@ void WebFixture::waitForSecrets(const QStringList &refs)
 QString WebFixture::submit(const QString &who, const QString &ref, const QJsonValue &keys,
                            const QString &justification, const QJsonObject &otherMembers)
 {
-    QJsonObject body{{u"target_provider_type"_s, u"file"_s},
-                     {u"target_secret_ref"_s, ref},
-                     {u"cluster_name"_s, u"eu-1"_s},
-                     {u"justification"_s, justification},
-                     {keys.isArray() ? u"target_keys"_s : u"key_values"_s, keys}};
-    for (const QString &name : otherMembers.keys())
-        body.insert(name, otherMembers[name]);
+    const QJsonObject body = requestBody(ref, keys, justification, otherMembers);
     return idOfNew(broker->post(keys.isArray() ? u"/api/v1/requests/read"_s : u"/api/v1/requests"_s,
                                 who, QJsonDocument(body).toJson()));
 }
 
-QStringList WebFixture::submitSet(const QStringList &refs, const QJsonValue &keys, int size)
+QStringList WebFixture::submitSet(const QStringList &refs, const QJsonValue &keys,
+                                  const QJsonObject &otherMembers, const QString &who)
 {
+    QJsonArray members;
+    for (const QString &ref : refs)
+        members.append(requestBody(ref, keys, u"OPS-840: release 4.2"_s, otherMembers));
+    const QJsonObject body{{u"type"_s, keys.isArray() ? u"read"_s : u"patch"_s},
+                           {u"requests"_s, members}};
+    const Reply reply = broker->post(u"/api/v1/request-sets"_s, who, QJsonDocument(body).toJson());
+    if (reply.status != 201)
+        qFatal("%d %s", reply.status, reply.body.constData());
     QStringList ids;
-    for (const QString &ref : refs) {
-        const QJsonObject link =
-            ids.isEmpty() ? QJsonObject{{u"set_size"_s, std::max<qsizetype>(size, refs.size())}}
-                          : QJsonObject{{u"set_id"_s, ids.front()}};
-        ids.append(submit(u"developer"_s, ref, keys, u"OPS-840: release 4.2"_s, link));
-    }
+    for (const QJsonValue each : reply.json().toArray())
+        ids.append(each[u"id"].toString());
     return ids;
 }
 

@@ -25,9 +25,10 @@ public:
     QString submit(const QString &who, const QString &ref, const QJsonValue &keys,
                    const QString &justification = QStringLiteral("OPS-812: quarterly rotation"),
                    const QJsonObject &otherMembers = {});
-    /// Submits a set as “developer” with the same keys for each secret, and returns the members'
-    /// IDs. A `size` above the number of secrets leaves the set incomplete.
-    QStringList submitSet(const QStringList &refs, const QJsonValue &keys, int size = 0);
+    /// Submits a set with the same keys for each secret, and returns the members' IDs.
+    QStringList submitSet(const QStringList &refs, const QJsonValue &keys,
+                          const QJsonObject &otherMembers = {},
+                          const QString &who = QStringLiteral("developer"));
     /// Posts to `/requests/{id}/{verb}`. The test fails if the server refuses.
     void post(const QString &id, const QString &verb, const QString &who,
               const QJsonObject &body = {}) const;
