@@ -7,7 +7,7 @@
 #include "cli/core/report.h"
 #include "cli/core/value_text.h"
 #include "cli/inventory/stores.h"
-#include "cli/requests/request_view.h"
+#include "cli/requests/view/request_view.h"
 #include "cli/terminal/suggestion.h"
 #include "cli/terminal/terminal_text.h"
 #include "cli/terminal/time_input.h"

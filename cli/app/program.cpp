@@ -4,7 +4,7 @@
 #include "cli/app/server_names.h"
 #include "cli/core/arguments.h"
 #include "cli/core/remembered_server.h"
-#include "cli/requests/request_prompt.h"
+#include "cli/requests/submit/request_prompt.h"
 #include "cli/terminal/secret_input.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/core/build_version.h"

@@ -4,7 +4,7 @@
 #include "cli/core/named_objects.h"
 #include "cli/core/own_permissions.h"
 #include "cli/core/value_text.h"
-#include "cli/requests/key_view.h"
+#include "cli/requests/view/key_view.h"
 #include "shared/api/object_json.h"
 #include "shared/model/permission.h"
 

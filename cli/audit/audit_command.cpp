@@ -1,7 +1,7 @@
 #include "cli/audit/audit_filters.h"
 #include "cli/core/command_groups.h"
 #include "cli/core/listing.h"
-#include "cli/requests/request_view.h"
+#include "cli/requests/view/request_view.h"
 #include "cli/terminal/output.h"
 #include "shared/api/request_text.h"
 #include "shared/contract/routes.h"

@@ -8,8 +8,8 @@ namespace sb::cli {
 /// `secrets`, `show`, `inbox`, `approve` and `reject`, which are derived from their long forms in
 /// `all`.
 [[nodiscard]] std::vector<Command> dailyCommands(const std::vector<Command> &all);
-/// `change` and `read`.
-[[nodiscard]] std::vector<Command> namedSecretCommands();
+[[nodiscard]] std::vector<Command> changeCommands();
+[[nodiscard]] std::vector<Command> readCommands();
 /// `request patch`, `request read`, `request correct` and `request undo`.
 [[nodiscard]] std::vector<Command> submitCommands();
 [[nodiscard]] std::vector<Command> requestCommands();

@@ -70,9 +70,9 @@ const std::vector<Command> &commandTable()
                               valueCommands(),       storeCommands(),        reportCommands(),
                               runCommands(),         trustCommands(),        lockCommands(),
                               invitationCommands(),  protectCommands(),      coverageCommands(),
-                              copyCommands(),        deleteCommands()})
+                              copyCommands(),        deleteCommands(),       changeCommands(),
+                              readCommands()})
             std::move(commands.begin(), commands.end(), std::back_inserter(all));
-        std::ranges::move(namedSecretCommands(), std::back_inserter(all));
         std::ranges::move(dailyCommands(all), std::back_inserter(all));
         std::ranges::for_each(all, addAliases);
         std::stable_sort(all.begin(), all.end(), [](const Command &left, const Command &right) {

@@ -3,6 +3,9 @@
 #include "cli/terminal/output.h"
 #include "cli/terminal/questions.h"
 #include "cli/terminal/stop.h"
+#include "cli/terminal/text_width.h"
+
+#include <algorithm>
 
 namespace sb::cli {
 
@@ -11,6 +14,18 @@ using namespace Qt::StringLiterals;
 Option withoutQuestionOption()
 {
     return {confirmOption, {}, u"Skip the confirmation prompt"_s};
+}
+
+QStringList markedLines(QStringList lines)
+{
+    for (QString &line : lines)
+        line = markedRows(line, terminalWidth()).join(u'\n');
+    return lines;
+}
+
+void printConfirmation(const QStringList &lines, bool asks)
+{
+    std::ranges::for_each(markedLines(lines), asks ? print : printError);
 }
 
 bool asksAbout(const Invocation &given, Concern concern)

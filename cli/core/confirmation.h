@@ -38,6 +38,11 @@ struct Confirmation
     int exitCode = exit_codes::conflict;
 };
 
+/// Applies markedRows() to each line.
+[[nodiscard]] QStringList markedLines(QStringList lines);
+/// Prints a confirmation's terminal-safe lines. Unless `asks` is true, they go to standard error.
+void printConfirmation(const QStringList &lines, bool asks);
+
 /// Returns whether confirm() will prompt for such a concern.
 [[nodiscard]] bool asksAbout(const Invocation &given, Concern concern);
 

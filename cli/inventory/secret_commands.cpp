@@ -8,7 +8,7 @@
 #include "cli/core/value_text.h"
 #include "cli/inventory/secret_view.h"
 #include "cli/inventory/stores.h"
-#include "cli/requests/request_view.h"
+#include "cli/requests/view/request_view.h"
 #include "cli/terminal/local_time.h"
 #include "cli/terminal/terminal_text.h"
 #include "cli/terminal/time_input.h"

@@ -44,6 +44,7 @@ const QMap<QString, QString> subjectOrders{
 
 /// The same for the subfolders of a large subject. All of its files are in a subfolder.
 const QMap<QString, QString> subfolderOrders{
+    {u"cli/requests"_s, u"view < watch < submit decide < read < copy < commands"_s},
     {u"console/requests"_s, u"text < view fields < submit decide reveal < inbox"_s},
 };
 
@@ -217,6 +218,7 @@ private Q_SLOTS:
         row("agent/vault/x.cpp", "agent", "agent/aws/y.h", true);
         row("cli/core/x.cpp", "cli", "agent/jobs/y.h", true);
         row("cli/core/x.cpp", "cli", "cli/requests/y.h", true);
+        row("cli/requests/view/x.cpp", "cli", "cli/requests/submit/y.h", true);
         row("console/pages/x.cpp", "console", "console/app/y.h", true);
         row("console/app/x.cpp", "console", rule, true);
         row("console/requests/text/x.cpp", "console", "console/requests/view/y.h", true);

@@ -1,7 +1,7 @@
 #include "cli/requests/decide/set_confirmation.h"
 
 #include "cli/requests/decide/vote_questions.h"
-#include "cli/requests/request_view.h"
+#include "cli/requests/view/request_view.h"
 #include "cli/terminal/local_time.h"
 #include "cli/terminal/questions.h"
 #include "cli/terminal/terminal_text.h"

@@ -1,7 +1,7 @@
 // What sbctl shows and asks before it decides a set.
 #pragma once
 
-#include "cli/requests/sets/set_view.h"
+#include "cli/requests/view/set_view.h"
 
 namespace sb::cli {
 

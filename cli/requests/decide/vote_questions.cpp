@@ -2,9 +2,9 @@
 
 #include "cli/locks/own_orders.h"
 #include "cli/locks/signed_requests.h"
-#include "cli/requests/key_view.h"
-#include "cli/requests/request_view.h"
-#include "cli/requests/sets/set_view.h"
+#include "cli/requests/view/key_view.h"
+#include "cli/requests/view/request_view.h"
+#include "cli/requests/view/set_view.h"
 #include "cli/terminal/terminal_text.h"
 #include "cli/terminal/text_width.h"
 #include "shared/api/request_text.h"
@@ -121,18 +121,6 @@ sendWithSetComments(const Session &session, const Invocation &given, const Acces
 bool mayAskBeforeVote(const Invocation &given)
 {
     return asksAbout(given, Concern::Routine);
-}
-
-QStringList markedLines(QStringList lines)
-{
-    for (QString &line : lines)
-        line = markedRows(line, terminalWidth()).join(u'\n');
-    return lines;
-}
-
-void printConfirmation(const QStringList &lines, bool asks)
-{
-    std::ranges::for_each(markedLines(lines), asks ? print : printError);
 }
 
 QStringList colleagueCommentTexts(const AccessRequest &request)

@@ -5,7 +5,7 @@
 #include "cli/core/command_table.h"
 #include "cli/core/confirmation.h"
 #include "cli/core/session.h"
-#include "cli/requests/sets/set_view.h"
+#include "cli/requests/view/set_view.h"
 #include "shared/api/access_request.h"
 
 #include <functional>
@@ -15,11 +15,6 @@ namespace sb::cli {
 /// Returns whether sbctl may prompt before an ordinary vote, which requires a terminal and no
 /// --yes.
 [[nodiscard]] bool mayAskBeforeVote(const Invocation &given);
-
-/// Applies markedRows() to each line.
-[[nodiscard]] QStringList markedLines(QStringList lines);
-/// Prints a confirmation's terminal-safe lines. Unless `asks` is true, they go to standard error.
-void printConfirmation(const QStringList &lines, bool asks);
 
 /// Returns `Bo (bo@example.org): “Please wait”` for each colleague's latest comment. The texts
 /// aren't terminal-safe.

@@ -2,7 +2,7 @@
 // one secret with keys, where each key refers to a secret directly in the folder.
 #pragma once
 
-#include "cli/requests/request_targets.h"
+#include "cli/requests/submit/request_targets.h"
 #include "shared/api/discovered_secret.h"
 #include "shared/api/secret_name.h"
 

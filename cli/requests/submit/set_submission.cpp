@@ -2,8 +2,8 @@
 
 #include "cli/core/value_text.h"
 #include "cli/locks/own_orders.h"
-#include "cli/requests/key_view.h"
-#include "cli/requests/request_view.h"
+#include "cli/requests/view/key_view.h"
+#include "cli/requests/view/request_view.h"
 #include "cli/requests/watch/request_watch.h"
 #include "cli/terminal/interruption.h"
 #include "cli/terminal/terminal_text.h"

@@ -1,8 +1,8 @@
 // Submits several requests as one set, so that they are decided together.
 #pragma once
 
-#include "cli/requests/request_targets.h"
-#include "cli/requests/sets/set_view.h"
+#include "cli/requests/submit/request_targets.h"
+#include "cli/requests/view/set_view.h"
 
 namespace sb::cli {
 

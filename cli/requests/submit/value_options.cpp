@@ -3,7 +3,7 @@
 #include "cli/locks/own_orders.h"
 #include "cli/locks/plain_question.h"
 #include "cli/locks/signed_requests.h"
-#include "cli/requests/key_view.h"
+#include "cli/requests/view/key_view.h"
 #include "cli/terminal/secret_input.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/provider_types.h"

@@ -1,8 +1,8 @@
 // The options that name the keys of a change and say where their values come from.
 #pragma once
 
-#include "cli/requests/patch_values.h"
-#include "cli/requests/request_targets.h"
+#include "cli/requests/submit/patch_values.h"
+#include "cli/requests/submit/request_targets.h"
 
 namespace sb::cli {
 

@@ -2,8 +2,8 @@
 // mistake.
 #pragma once
 
-#include "cli/requests/patch_values.h"
-#include "cli/requests/request_targets.h"
+#include "cli/requests/submit/patch_values.h"
+#include "cli/requests/submit/request_targets.h"
 
 namespace sb::cli {
 

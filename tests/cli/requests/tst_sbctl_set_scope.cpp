@@ -1,5 +1,5 @@
 // Commands that take a request's ID either cover its whole set, or say what they have left out.
-#include "cli/requests/key_view.h"
+#include "cli/requests/view/key_view.h"
 #include "tests/cli/requests/parameter_site.h"
 #include "tests/cli/text_checks.h"
 

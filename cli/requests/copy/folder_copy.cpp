@@ -1,0 +1,186 @@
+#include "cli/requests/copy/folder_copy.h"
+
+#include "cli/locks/own_orders.h"
+#include "cli/locks/plain_question.h"
+#include "cli/locks/signed_requests.h"
+#include "cli/requests/copy/copy_checks.h"
+#include "cli/requests/submit/set_submission.h"
+#include "cli/requests/submit/value_warnings.h"
+#include "cli/terminal/terminal_text.h"
+#include "shared/core/wording.h"
+
+#include <algorithm>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QStringList keysToCopy(Session &session, const Invocation &given, const Folder &source)
+{
+    QStringList keys = keyArgumentsIn(session, source, given) + given.options.value(u"--key"_s);
+    keys.removeDuplicates();
+    if (keys.isEmpty() != given.has(u"--all"_s))
+        stop(terminalSafe(u"%1 is a folder. Either name the secrets to copy, or use --all."_s.arg(
+            core::quoted(source.name))));
+    if (given.has(copyAs) && (keys.size() != 1 || given.value(copyAs).isEmpty()))
+        stop(copyAs + u" requires exactly one key and a new name for it."_s);
+    return keys.isEmpty() ? allKeysIn(source) : keys;
+}
+
+class FolderCopy
+{
+public:
+    /// Ends the command if the copy can't work, before anyone is asked for approval.
+    FolderCopy(Session &session, const Invocation &given, const Folder &source,
+               const Folder &destination)
+        : m_session(session), m_given(given), m_fromText(u" (copy from %1)"_s.arg(source.name)),
+          m_toText(u" (copy to %1)"_s.arg(destination.name))
+    {
+        const QStringList keys = keysToCopy(session, given, source);
+        m_sources = targetsIn(session, {}, source, keys);
+        m_destinations = targetsIn(session, given, destination,
+                                   given.has(copyAs) ? given.options.value(copyAs) : keys);
+        for (std::size_t at = 0; at < m_sources.size(); ++at)
+            addCopy(m_sources[at], m_destinations[at]);
+        checkFitsOneSet(m_sources);
+        checkFitsOneSet(m_destinations);
+    }
+
+    /// Shows the warnings about both folders, and asks for the reason.
+    void confirm()
+    {
+        Invocation withReason = m_given;
+        withReason.options.insert(copyReason, QStringList{m_given.value(copyReason)});
+        confirmTargets(m_session, withReason, m_sources, api::RequestType::Read, onlyValueKey);
+        confirmTargets(m_session, m_given, m_destinations, api::RequestType::Patch, onlyValueKey);
+        for (std::size_t at = 0; at < m_copies.size(); ++at)
+            m_copies[at].destination.target.shownMistakes = m_destinations[at].shownMistakes;
+        if (reason().isEmpty() && std::ranges::any_of(m_copies, &Copy::needsReason))
+            stop(u"Specify a reason for the approvers with --reason."_s);
+        checkChanges(m_session, m_given, m_destinations, m_fromText);
+    }
+
+    void awaitValues(std::optional<std::chrono::milliseconds> timeout)
+    {
+        awaitReads(
+            m_reads, timeout, u"Nothing was copied."_s, [&] { requestValues(); },
+            [&] { checkAgain(); });
+    }
+
+    [[nodiscard]] int revealAndSubmit()
+    {
+        std::vector<std::vector<client::PatchValue>> values(m_reads.size());
+        for (std::size_t at = 0; at < m_reads.size(); ++at)
+            values[at].push_back({.keyName = onlyValueKey.first(), .value = reveal(at)});
+        QStringList mistakes;
+        std::vector<client::PatchValue> all;
+        for (std::size_t at = 0; at < values.size(); ++at) {
+            const core::SecretBytes &value = values[at].front().value;
+            checkValueOfMember(m_destinations[at], value);
+            mistakes += valueMistakes(m_destinations[at].draft.targetProviderType,
+                                      m_sources[at].name, value);
+            all.push_back({.value = value.clone()});
+        }
+        confirmWarnings(m_session, m_given, mistakes, Concern::LikelyMistake);
+        keepValuesOutOfReason(m_session, askingAgainForReason(m_given), m_destinations, all);
+        return submitChangesTogether(
+            m_session, askingAgainForReason(m_given), m_destinations,
+            [&](std::size_t at, client::RequestDraft draft) {
+                draft.justification = QString(draft.justification + m_fromText).trimmed();
+                return sendRequest(m_session, draft, {.values = &values[at]},
+                                   m_destinations[at].typed);
+            });
+    }
+
+private:
+    [[nodiscard]] QString reason() const
+    {
+        return m_destinations.front().draft.justification.trimmed();
+    }
+
+    void addCopy(const RequestTarget &source, RequestTarget &destination)
+    {
+        if (lock::typedLocationOf(source.draft) == lock::typedLocationOf(destination.draft))
+            stop(terminalSafe(u"%1 would be copied to itself."_s.arg(core::quoted(source.name))));
+        Copy copy{.source = {source}, .destination = {destination}, .keys = onlyValueKey};
+        previewSide(m_session, copy.source, api::RequestType::Read, onlyValueKey);
+        stopAtGoneSecret(m_session, source, copy.source.preview);
+        previewSide(m_session, copy.destination, api::RequestType::Patch, onlyValueKey);
+        checkDirection(m_given, copy, copy.source.preview.isProduction);
+        destination.typed =
+            confirmPlain({lock::typedLocationOf(destination.draft)}, destination.typed);
+        m_copies.push_back(std::move(copy));
+    }
+
+    void requestValues()
+    {
+        for (RequestTarget &source : m_sources)
+            source.draft.justification = QString(reason() + m_toText).trimmed();
+        requestTogether(m_session, m_reads, m_sources,
+                        std::vector<QStringList>(m_sources.size(), onlyValueKey));
+        for (std::size_t at = 0; at < m_reads.size(); ++at) {
+            checkDirection(m_given, m_copies[at], m_reads[at].current().isProduction());
+            // With a lock file, creating the opener shows which secret the values belong to, or
+            // refuses to reveal them.
+            (void)m_reads[at].opener();
+        }
+    }
+
+    void checkAgain()
+    {
+        for (std::size_t at = 0; at < m_reads.size(); ++at) {
+            checkBeforeReveal(m_session, m_given, m_copies[at], m_reads[at]);
+            confirmNewMistakes(m_session, m_given, m_copies[at].destination);
+        }
+        checkChanges(m_session, askingAgainForReason(m_given), m_destinations, m_fromText);
+        // A source may have changed while a prompt was waiting.
+        for (const AwaitedRead &read : m_reads)
+            stopAtOutdatedRead(m_session.orStop(fetchRequest(m_session, read.requestId())));
+    }
+
+    [[nodiscard]] core::SecretBytes reveal(std::size_t at)
+    {
+        try {
+            return m_reads[at].reveal(m_reads[at].wraps().front());
+        } catch (const Stop &) {
+            withdrawReads(m_reads, at + 1);
+            throw;
+        }
+    }
+
+    Session &m_session;
+    const Invocation &m_given;
+    /// Suffixes for the reasons of the changes and of the reads, respectively.
+    QString m_fromText;
+    QString m_toText;
+    /// These four are parallel lists, with one element per copied secret.
+    RequestTargets m_sources;
+    RequestTargets m_destinations;
+    std::vector<Copy> m_copies;
+    AwaitedReads m_reads;
+};
+
+} // namespace
+
+int copyFolder(Session &session, const Invocation &given, const Folder &source)
+{
+    refuseForFolder(given, {copyRequest, u"--whole-value"_s});
+    const auto destination = findFolder(session, {}, given.argument(u"destination"_s));
+    if (!destination)
+        stop(terminalSafe(u"%1 is a folder, so the destination must be one too: a name like "
+                          u"/shop/prod/ in Parameter Store, or 'prod-*' in Azure and Google."_s.arg(
+                              core::quoted(source.name))));
+    FolderCopy copy(session, given, source, *destination);
+    copy.confirm();
+    copy.awaitValues(timeoutOf(given));
+    try {
+        return copy.revealAndSubmit();
+    } catch (const Stop &) {
+        printError(u"The values have already been revealed. To try again, request a new read."_s);
+        throw;
+    }
+}
+
+} // namespace sb::cli

@@ -1,0 +1,367 @@
+#include "cli/requests/read/awaited_read.h"
+
+#include "cli/core/value_text.h"
+#include "cli/locks/own_orders.h"
+#include "cli/requests/submit/set_submission.h"
+#include "cli/requests/submit/submit_commands.h"
+#include "cli/requests/view/request_view.h"
+#include "cli/terminal/interruption.h"
+#include "cli/terminal/terminal_text.h"
+#include "cli/terminal/time_input.h"
+#include "shared/api/access_text.h"
+#include "shared/core/clock.h"
+#include "shared/core/uuid_text.h"
+#include "shared/core/wording.h"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include <QDeadlineTimer>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+using api::RequestStatus;
+using api::WrapInfo;
+
+namespace {
+
+const QString notRespondingText = u"The server is not responding. Still waiting."_s;
+
+void stopIfInterrupted(const QString &consequence)
+{
+    if (Interruption::hasCome())
+        stop(u"Interrupted. "_s + consequence, exit_codes::refused);
+}
+
+void printHowToApprove(const api::AccessRequest &request)
+{
+    printError(request.url.isEmpty() ? u"Ask an approver to run: sbctl approve %1"_s.arg(
+                                           shortenedId(core::toText(request.id)))
+                                     : terminalSafe(request.url));
+}
+
+/// Prints the submitted set. If the command is being rerun under timed access, no approval is
+/// needed, so the secrets aren't listed again.
+void printSubmittedReads(const VisibleSet &set)
+{
+    const core::Timestamp now = core::SystemClock().now();
+    if (!std::ranges::all_of(set.members, [&](const api::AccessRequest &member) {
+            return member.accessRequestId && api::hasRunningAccess(member, now);
+        }))
+        return printSubmittedSet(set, printError);
+    const auto firstToEnd =
+        std::ranges::min_element(set.members, {}, [](const api::AccessRequest &member) {
+            return member.accessEndsAt.value();
+        });
+    printError(u"Requested "_s + setTitle(set));
+    printError(
+        u"Using your timed access, which ends in %1."_s.arg(api::accessLeftText(*firstToEnd, now)));
+}
+
+/// Refreshes all reads, using one call per set. Returns the minimum delay before the next poll.
+std::chrono::milliseconds refreshReads(AwaitedReads &reads)
+{
+    std::chrono::milliseconds outage = 0ms;
+    std::map<QUuid, client::ApiResult<VisibleSet>> sets;
+    for (AwaitedRead &read : reads) {
+        if (!read.isMember()) {
+            outage = std::max(outage, read.refresh());
+            continue;
+        }
+        const QUuid id = read.current().setId.value();
+        if (!sets.contains(id))
+            sets.emplace(id, fetchSet(read.session(), read.current()));
+        outage = std::max(outage, read.refresh(sets.at(id)));
+    }
+    return outage;
+}
+
+/// Prints one line for each set whose state differs from `printed`.
+void printSetStates(const AwaitedReads &reads, std::map<QUuid, QString> &printed)
+{
+    // Later members overwrite earlier ones, because the one submitted last has the newest state.
+    std::map<QUuid, QString> states;
+    for (const AwaitedRead &read : reads) {
+        if (!read.isMember())
+            continue;
+        const api::RequestSet &set = read.current().set.value();
+        const QString state = read.isReachable() ? setStateText(set) : notRespondingText;
+        states[set.id] = std::cmp_equal(set.size, reads.size())
+                             ? state
+                             : u"%1: %2"_s.arg(shortenedId(core::toText(set.id)), state);
+    }
+    for (const auto &[id, state] : states) {
+        if (std::exchange(printed[id], state) != state)
+            printError(state);
+    }
+}
+
+void waitForAllReads(AwaitedReads &reads, const QDeadlineTimer &end, const QString &consequence)
+{
+    std::map<QUuid, QString> printedSets;
+    std::chrono::milliseconds outage = 0ms;
+    // Poll quickly at first and then back off, because an agent usually responds within moments,
+    // but an approver takes minutes.
+    for (auto interval = 100ms;; interval = std::min(interval * 2, 1000ms)) {
+        for (AwaitedRead &read : reads)
+            read.printState(reads.size() > 1);
+        printSetStates(reads, printedSets);
+        if (std::ranges::none_of(reads, &AwaitedRead::isOpen))
+            return;
+        const QDeadlineTimer next(std::max(interval, outage));
+        while (!next.hasExpired() && !Interruption::hasCome() && !end.hasExpired())
+            (void)client::pauseFor(50ms, {});
+        stopIfInterrupted(consequence);
+        if (end.hasExpired())
+            stop(u"Timed out (--timeout). "_s + consequence, exit_codes::refused);
+        // Refresh the ready requests too, because they can still be rejected and their values can
+        // expire.
+        outage = refreshReads(reads);
+    }
+}
+
+} // namespace
+
+bool AwaitedRead::isOpen() const
+{
+    return m_request.isPending() || m_request.status == RequestStatus::Approved;
+}
+
+void AwaitedRead::request(const client::RequestDraft &draft)
+{
+    begin(sendRead(m_session, draft, m_keys));
+}
+
+void AwaitedRead::begin(client::ApiResult<api::AccessRequest> made)
+{
+    m_request = m_session.orStop(std::move(made));
+    m_isOwn = true;
+    printError(u"Requested "_s + requestTitle(m_request));
+    warnOfKeys(m_request);
+}
+
+void AwaitedRead::takeMember(api::AccessRequest member)
+{
+    m_request = std::move(member);
+    m_isOwn = true;
+    m_isMember = true;
+}
+
+void AwaitedRead::takeExisting(const QString &name)
+{
+    const QUuid id = findRequest(m_session, name);
+    const bool isSealed = m_opener.emplace(m_session, id).isSealed();
+    m_request = m_session.orStop(fetchRequest(m_session, id));
+    if (m_request.isPatch())
+        stop(u"This is a change request. Specify a read request."_s);
+    for (const QString &key : m_keys) {
+        if (!m_request.targetKeys.isEmpty() && !m_request.targetKeys.contains(key))
+            stop(u"The request does not include the key %1."_s.arg(core::quoted(key)));
+    }
+    if (isSealed || isOpen() || !m_request.accessIsRunning.value_or(false))
+        return;
+    std::vector<WrapInfo> usable = wrapsOfKeys();
+    const auto used = std::erase_if(usable, [](const WrapInfo &wrap) {
+        return wrap.consumed || wrap.expiresAt <= core::SystemClock().now();
+    });
+    if (used > 0 || usable.empty() || std::ssize(usable) < m_keys.size())
+        begin(m_session.tryCall(m_session.requests().revealAgain, id, m_keys,
+                                client::makeIdempotencyKey()));
+}
+
+void AwaitedRead::printIfChanged(const QString &state)
+{
+    // Members of a set print nothing, because the set prints one line for all of them.
+    if (std::exchange(m_printedState, state) != state && !m_isMember)
+        printError(state);
+}
+
+void AwaitedRead::printState(bool isOneOfSeveral)
+{
+    if (!m_isReachable)
+        return printIfChanged(notRespondingText);
+    const QString id = shortenedId(core::toText(m_request.id));
+    if (m_printedState.isEmpty() && m_request.isPending() && !m_isMember)
+        printHowToApprove(m_request);
+    const QString label = m_isMember ? terminalSafe(m_request.shownName()) : id;
+    const QString state =
+        isOneOfSeveral ? u"%1: %2"_s.arg(label, stateText(m_request)) : stateText(m_request);
+    if (!isOpen() && m_request.status != RequestStatus::Executed)
+        stop(state, exit_codes::refused);
+    if (m_hadValues && !m_request.isReadyToReveal())
+        stop(u"The values for request %1 became unavailable while waiting for the other requests. "
+             u"Nothing was revealed."_s.arg(id),
+             exit_codes::conflict);
+    m_hadValues = m_request.isReadyToReveal();
+    if (isOpen() || isOneOfSeveral)
+        printIfChanged(state);
+}
+
+std::chrono::milliseconds AwaitedRead::noteOutage(const client::ApiError &error)
+{
+    if (!error.isTransient() || !error.refusedCertificate.isEmpty())
+        throw Stop{m_session.reportError(error)};
+    m_isReachable = false;
+    return std::chrono::seconds(std::max(error.error.retryAfterSeconds, 2));
+}
+
+std::chrono::milliseconds AwaitedRead::refresh()
+{
+    auto now = fetchRequest(m_session, m_request.id);
+    if (!now)
+        return noteOutage(now.error());
+    m_isReachable = true;
+    m_request = std::move(*now);
+    return 0ms;
+}
+
+std::chrono::milliseconds AwaitedRead::refresh(const client::ApiResult<VisibleSet> &set)
+{
+    if (!set)
+        return noteOutage(set.error());
+    const auto own = std::ranges::find(set->members, m_request.id, &api::AccessRequest::id);
+    // A member that was corrected is no longer listed, so fetch it directly.
+    if (own == set->members.end())
+        return refresh();
+    m_isReachable = true;
+    m_request = *own;
+    return 0ms;
+}
+
+std::vector<WrapInfo> AwaitedRead::wrapsOfKeys() const
+{
+    auto found =
+        m_session.orStop(m_session.tryCall(m_session.requests().wraps, m_request.id)).items;
+    if (!m_keys.isEmpty())
+        std::erase_if(found, [&](const WrapInfo &wrap) { return !m_keys.contains(wrap.keyName); });
+    return found;
+}
+
+void AwaitedRead::checkWraps()
+{
+    m_wraps = wrapsOfKeys();
+    for (const QString &key : m_keys) {
+        if (!std::ranges::contains(m_wraps, key, &WrapInfo::keyName))
+            stop(u"The agent did not find the key %1 in the secret. Nothing was revealed."_s.arg(
+                     core::quoted(key)),
+                 exit_codes::notFound);
+    }
+    for (const WrapInfo &wrap : m_wraps) {
+        if (wrap.consumed)
+            stop(u"The value of %1 has already been revealed. To see it again, create a new "
+                 u"request."_s.arg(core::quoted(wrap.keyName)),
+                 exit_codes::conflict);
+    }
+}
+
+core::SecretBytes AwaitedRead::reveal(const WrapInfo &wrap)
+{
+    using client::RevealedValue;
+    auto response = m_session.wait<RevealedValue>(
+        [&](QObject *context, client::ResponseCallback<RevealedValue> callback) {
+            m_session.api().reveal(m_request.id, wrap.id, context, std::move(callback),
+                                   opener().isSealed());
+        });
+    return std::move(m_session.orStop(opener().open(wrap, std::move(response))).value);
+}
+
+ValueOpener &AwaitedRead::opener()
+{
+    return m_opener ? *m_opener : m_opener.emplace(m_session, m_request.id);
+}
+
+bool AwaitedRead::withdraw() const
+{
+    const QString id = shortenedId(core::toText(m_request.id));
+    if (!m_isOwn && !m_request.id.isNull() && isOpen())
+        printError(u"Request %1 is still open."_s.arg(id));
+    if (!m_isOwn || (!isOpen() && m_request.status != RequestStatus::Executed))
+        return false;
+    return withdrawRequest(m_session, m_request.id);
+}
+
+void requestTogether(Session &session, AwaitedReads &reads, const RequestTargets &targets,
+                     const std::vector<QStringList> &keys)
+{
+    if (targets.size() == 1)
+        return reads.emplace_back(session, keys.front()).request(targets.front().draft);
+    const VisibleSet set =
+        submitSet(session, targets, [&](std::size_t at, const client::RequestDraft &draft) {
+            return sendRead(session, draft, keys[at]);
+        });
+    for (std::size_t at = 0; at < targets.size(); ++at)
+        reads.emplace_back(session, keys[at]).takeMember(set.members[at]);
+    printSubmittedReads(set);
+    for (const api::AccessRequest &member : set.members)
+        warnOfMember(member);
+    if (set.state.counts.pending > 0)
+        printHowToApprove(set.members.front());
+}
+
+void withdrawReads(const AwaitedReads &reads, std::size_t first)
+{
+    int members = 0;
+    for (std::size_t at = first; at < reads.size(); ++at) {
+        if (!reads[at].withdraw())
+            continue;
+        if (reads[at].isMember())
+            ++members;
+        else
+            printError(u"Request %1 was withdrawn."_s.arg(
+                shortenedId(core::toText(reads[at].requestId()))));
+    }
+    if (members > 0)
+        printError(members == 1 ? u"1 request was withdrawn."_s
+                                : u"%1 requests were withdrawn."_s.arg(members));
+}
+
+std::vector<Option> optionsOfAwaitedRead()
+{
+    std::vector<Option> options = readTargetOptions();
+    std::erase_if(options, [](const Option &option) { return option.name == "--also"_L1; });
+    return options;
+}
+
+Option readTimeoutOption()
+{
+    return {
+        u"--timeout"_s, u"DURATION"_s,
+        u"Maximum time to wait for the values, such as 30m (default: until the request is closed)"_s};
+}
+
+std::optional<std::chrono::milliseconds> timeoutOf(const Invocation &given)
+{
+    const QString option = readTimeoutOption().name;
+    if (!given.has(option))
+        return std::nullopt;
+    const auto time = durationFromInput(given.value(option));
+    if (!time || *time <= 0s)
+        stop(option + u" must be a duration such as 30m or 2h."_s);
+    return std::chrono::milliseconds(*time);
+}
+
+void awaitReads(AwaitedReads &reads, std::optional<std::chrono::milliseconds> timeout,
+                const QString &consequence, const std::function<void()> &begin,
+                const std::function<void()> &check)
+{
+    const QDeadlineTimer end =
+        timeout ? QDeadlineTimer(*timeout) : QDeadlineTimer(QDeadlineTimer::Forever);
+    const Interruption interruption;
+    try {
+        begin();
+        waitForAllReads(reads, end, consequence);
+        for (AwaitedRead &read : reads)
+            read.checkWraps();
+        if (check)
+            check();
+        stopIfInterrupted(consequence);
+    } catch (const Stop &) {
+        withdrawReads(reads);
+        throw;
+    }
+}
+
+} // namespace sb::cli

@@ -1,0 +1,105 @@
+// Read requests whose values a command waits for. Standard output is reserved for the values or for
+// another program, so all messages go to standard error.
+#pragma once
+
+#include "cli/core/command_table.h"
+#include "cli/core/session.h"
+#include "cli/locks/value_opener.h"
+#include "cli/requests/submit/request_targets.h"
+#include "cli/requests/view/set_view.h"
+
+#include <chrono>
+#include <deque>
+#include <functional>
+#include <optional>
+#include <vector>
+
+namespace sb::cli {
+
+/// Tracks a read request for some of a secret's keys until their values can be revealed.
+class AwaitedRead
+{
+public:
+    /// An empty `keys` means all keys.
+    AwaitedRead(Session &session, QStringList keys) : m_session(session), m_keys(std::move(keys)) {}
+
+    void request(const client::RequestDraft &draft);
+    /// Tracks a member of a set that this command just submitted.
+    void takeMember(api::AccessRequest member);
+    void takeExisting(const QString &name);
+
+    [[nodiscard]] const api::AccessRequest &current() const { return m_request; }
+
+    [[nodiscard]] const QUuid &requestId() const { return m_request.id; }
+
+    [[nodiscard]] Session &session() const { return m_session; }
+
+    [[nodiscard]] bool isReachable() const { return m_isReachable; }
+
+    [[nodiscard]] bool isOpen() const;
+    /// Prints the state if it changed, prefixed with the ID if `isOneOfSeveral`. Ends the command
+    /// if the values will never arrive.
+    void printState(bool isOneOfSeveral);
+    /// Fetches the request's current state. Returns the minimum delay before the next poll, which
+    /// is zero unless the server isn't responding.
+    [[nodiscard]] std::chrono::milliseconds refresh();
+    /// Like refresh(), for a member of a set. `set` is the result of polling that set.
+    [[nodiscard]] std::chrono::milliseconds refresh(const client::ApiResult<VisibleSet> &set);
+
+    /// True if this command submitted the request as a member of a set.
+    [[nodiscard]] bool isMember() const { return m_isMember; }
+
+    /// Ends the command unless each key has a value that can be revealed.
+    void checkWraps();
+
+    /// Only valid after checkWraps().
+    [[nodiscard]] const std::vector<api::WrapInfo> &wraps() const { return m_wraps; }
+
+    [[nodiscard]] ValueOpener &opener();
+    [[nodiscard]] core::SecretBytes reveal(const api::WrapInfo &wrap);
+    /// Withdraws the request if this command created it. Returns whether it was withdrawn.
+    [[nodiscard]] bool withdraw() const;
+
+private:
+    void begin(client::ApiResult<api::AccessRequest> made);
+    /// Returns the delay before a retry, or ends the command if a retry can't help.
+    [[nodiscard]] std::chrono::milliseconds noteOutage(const client::ApiError &error);
+    void printIfChanged(const QString &state);
+    [[nodiscard]] std::vector<api::WrapInfo> wrapsOfKeys() const;
+
+    Session &m_session;
+    QStringList m_keys;
+    api::AccessRequest m_request;
+    std::optional<ValueOpener> m_opener;
+    std::vector<api::WrapInfo> m_wraps;
+    QString m_printedState;
+    /// Whether this command created the request.
+    bool m_isOwn = false;
+    bool m_isMember = false;
+    bool m_isReachable = true;
+    bool m_hadValues = false;
+};
+
+using AwaitedReads = std::deque<AwaitedRead>;
+
+/// Requests a read of each target, using the element of `keys` at the same index, and adds it to
+/// `reads`. Multiple targets are submitted as a set.
+void requestTogether(Session &session, AwaitedReads &reads, const RequestTargets &targets,
+                     const std::vector<QStringList> &keys);
+
+/// Withdraws the reads starting at index `first`.
+void withdrawReads(const AwaitedReads &reads, std::size_t first = 0);
+
+/// Returns the options for requesting a read of one secret, except those that select keys.
+[[nodiscard]] std::vector<Option> optionsOfAwaitedRead();
+[[nodiscard]] Option readTimeoutOption();
+[[nodiscard]] std::optional<std::chrono::milliseconds> timeoutOf(const Invocation &given);
+
+/// Calls `begin` to add the reads, and waits until all of them can be revealed. Then calls `check`,
+/// if set. If any step fails, including `check`, withdraws the reads and ends the command.
+/// `consequence` is a sentence that says what won't happen in that case.
+void awaitReads(AwaitedReads &reads, std::optional<std::chrono::milliseconds> timeout,
+                const QString &consequence, const std::function<void()> &begin,
+                const std::function<void()> &check = {});
+
+} // namespace sb::cli

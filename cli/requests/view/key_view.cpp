@@ -1,0 +1,180 @@
+#include "cli/requests/view/key_view.h"
+
+#include "cli/core/own_permissions.h"
+#include "cli/locks/own_orders.h"
+#include "cli/terminal/table.h"
+#include "cli/terminal/terminal_text.h"
+#include "shared/api/provider_types.h"
+#include "shared/api/request_text.h"
+#include "shared/contract/routes.h"
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+client::ApiResult<api::RequestPreview> tryPreview(Session &session, const api::RequestDraft &draft,
+                                                  const QDeadlineTimer &end, bool needsCurrentState)
+{
+    // Check this only once, because a set needs up to 50 previews.
+    static const bool mayPreview = mayList(contract::routes::secrets, [&] {
+        return session.get(contract::pathOf(contract::routes::me)).value;
+    });
+    if (!mayPreview)
+        return api::RequestPreview();
+    for (;;) {
+        auto preview = session.tryCall(session.requests().preview, draft);
+        if (!preview)
+            return preview;
+        const api::KeyChanges &changes = preview->keyChanges;
+        const bool isSettled = !needsCurrentState && changes.knownAt &&
+                               keyDoubts(changes).isEmpty() &&
+                               !preview->warnings.contains("malformed_json"_L1) &&
+                               !preview->warnings.contains("replaces_whole_secret"_L1);
+        if (isSettled || !changes.isRefreshing || !pausesForKeys(end))
+            return preview;
+    }
+}
+
+} // namespace
+
+bool pausesForKeys(const QDeadlineTimer &end)
+{
+    constexpr std::chrono::milliseconds keysInterval(200);
+    return !end.hasExpired() && client::pauseFor(keysInterval, {});
+}
+
+bool awaitsReportedKeys(const api::AccessRequest &request)
+{
+    return request.isPending() && request.keyChanges && request.keyChanges->isRefreshing &&
+           !request.keyChanges->knownAt;
+}
+
+api::AccessRequest withReportedKeys(Session &session, api::AccessRequest request,
+                                    const QDeadlineTimer &end)
+{
+    const QUuid id = request.id;
+    while (awaitsReportedKeys(request) && pausesForKeys(end))
+        request = session.orStop(fetchRequest(session, id));
+    return request;
+}
+
+QStringList alignedLines(const std::vector<QStringList> &rows)
+{
+    if (rows.empty())
+        return {};
+    // tableText() escapes every row except the head.
+    QStringList head;
+    for (const QString &cell : rows.front())
+        head.append(terminalSafe(cell));
+    QStringList lines =
+        tableText(head, {rows.begin() + 1, rows.end()}).split(u'\n', Qt::SkipEmptyParts);
+    for (QString &line : lines) {
+        while (line.endsWith(u' '))
+            line.chop(1);
+    }
+    return lines;
+}
+
+void printIndented(const QStringList &lines)
+{
+    for (const QString &line : lines)
+        print(u"  "_s + line);
+}
+
+QString keyStateText(const api::AccessRequest &request, const api::KeyChange &key)
+{
+    // The agent reports an undo like any other change, so relabel the replaced and new keys as
+    // restored.
+    if (request.undoesId &&
+        (key.state == api::KeyState::Replaced || key.state == api::KeyState::New))
+        return u"restored"_s;
+    return key.state == api::KeyState::Present ? QString() : key.state.text();
+}
+
+QStringList findingsOfKey(const api::AccessRequest &request, const QString &key)
+{
+    QStringList texts;
+    if (!request.valueChecks)
+        return texts;
+    for (const api::ValueFinding &finding : request.valueChecks->findings) {
+        if (finding.keyName == key)
+            texts.append(finding.text);
+    }
+    return texts;
+}
+
+bool isPlainValue(const api::AccessRequest &request)
+{
+    return api::factsOf(request.targetProviderType).hasValueKey &&
+           (request.targetKeys == QStringList{api::valueKey.toString()} ||
+            (request.targetKeys.isEmpty() && !request.isPatch()));
+}
+
+QStringList keyChangeLines(const api::AccessRequest &request)
+{
+    const api::KeyChanges changes = request.keyChanges.value_or(api::KeyChanges());
+    std::vector<QStringList> rows;
+    for (const api::KeyChange &key : changes.keys) {
+        QStringList remarks = findingsOfKey(request, key.keyName) << key.note;
+        remarks.removeAll(QString());
+        rows.push_back({key.keyName,
+                        terminalWidth() ? keyStateText(request, key) : key.state.text(),
+                        remarks.join(u"; "_s)});
+    }
+    // The values are checked even if nothing is known about the secret's keys.
+    for (const QString &key : changes.keys.empty() ? request.targetKeys : QStringList()) {
+        if (const QStringList findings = findingsOfKey(request, key); !findings.isEmpty())
+            rows.push_back({key, findings.join(u"; "_s)});
+    }
+    QStringList lines = alignedLines(rows);
+    lines << terminalSafe(api::withLocalTimes(changes.summaryText))
+          << terminalSafe(request.valueChecks ? request.valueChecks->summaryText : QString());
+    lines.removeAll(QString());
+    return lines;
+}
+
+QStringList keyDoubts(const api::KeyChanges &changes)
+{
+    QStringList doubts;
+    for (const api::KeyChange &key : changes.keys) {
+        // Skip replaced keys, since they do exist. If such a key represents the whole secret, the
+        // request has a separate warning for that.
+        if (key.isSuspicious && key.state != api::KeyState::Replaced)
+            doubts.append(terminalSafe(u"Warning: The secret has no key “%1”.%2"_s.arg(
+                key.keyName,
+                key.note.isEmpty() ? QString() : u" The name is %1."_s.arg(key.note))));
+    }
+    return doubts;
+}
+
+api::RequestDraft previewDraftOf(const client::RequestDraft &draft, api::RequestType type,
+                                 const QStringList &keys, const QStringList &removed)
+{
+    return {.type = type,
+            .targetProviderType = draft.targetProviderType,
+            .targetProviderConfig = draft.targetProviderConfig,
+            .targetSecretRef = draft.targetSecretRef,
+            .clusterName = draft.clusterName,
+            .unnamedStore = draft.unnamedStore,
+            .targetKeys = keys,
+            .removedKeys = removed};
+}
+
+api::RequestPreview fetchPreview(Session &session, const api::RequestDraft &draft,
+                                 const QDeadlineTimer &end, bool needsCurrentState)
+{
+    const auto preview = tryPreview(session, draft, end, needsCurrentState);
+    if (preview)
+        return *preview;
+    // Without the preview, a change could have a misspelled key, or send a locked secret's value
+    // to the server unencrypted.
+    if (draft.type == api::RequestType::Patch &&
+        (preview.error().isTransient() || preview.error().isForeign()))
+        return session.orStop(preview);
+    // If the draft is invalid, submitting it will report that.
+    return {};
+}
+
+} // namespace sb::cli

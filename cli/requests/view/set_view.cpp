@@ -1,0 +1,209 @@
+#include "cli/requests/view/set_view.h"
+
+#include "cli/core/value_text.h"
+#include "cli/requests/view/inbox_view.h"
+#include "cli/requests/view/key_view.h"
+#include "cli/requests/view/request_view.h"
+#include "cli/terminal/terminal_text.h"
+#include "cli/terminal/text_width.h"
+#include "shared/api/change_text.h"
+#include "shared/api/request_text.h"
+#include "shared/core/uuid_text.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+using api::AccessRequest;
+
+namespace {
+
+QString commonFolderOf(const std::vector<AccessRequest> &members)
+{
+    QString folder = members.empty() ? QString() : members.front().shownName();
+    for (const AccessRequest &member : members) {
+        const QString name = member.shownName();
+        folder.truncate(std::ranges::mismatch(std::as_const(folder), name).in1 - folder.cbegin());
+    }
+    return folder.first(folder.lastIndexOf(u'/') + 1);
+}
+
+/// Returns `PASSWORD replaced (ends with a line break)`, for example.
+QString memberKeyText(const AccessRequest &member, const QString &key)
+{
+    QString state = member.removedKeys.contains(key) ? u"removed"_s : QString();
+    QStringList remarks = findingsOfKey(member, key);
+    const api::KeyChanges changes = member.keyChanges.value_or(api::KeyChanges());
+    if (const auto found = std::ranges::find(changes.keys, key, &api::KeyChange::keyName);
+        found != changes.keys.end()) {
+        state = keyStateText(member, *found);
+        if (found->isSuspicious && !found->note.isEmpty())
+            remarks.append(found->note);
+    }
+    QStringList parts{isPlainValue(member) ? QString() : key, state,
+                      remarks.isEmpty() ? QString() : u"(%1)"_s.arg(remarks.join(u"; "_s))};
+    parts.removeAll(QString());
+    return parts.join(u' ');
+}
+
+QString memberChangeText(const AccessRequest &member)
+{
+    QStringList keys;
+    for (const QString &key : member.targetKeys)
+        keys.append(memberKeyText(member, key));
+    if (!isPlainValue(member) && (keys.isEmpty() || api::isOfWholeSecret(member)))
+        keys.prepend(u"whole secret"_s);
+    return keys.join(u", "_s);
+}
+
+/// Returns why a member needs its requester's attention, or an empty string.
+QString memberFailureText(const AccessRequest &member)
+{
+    QStringList parts;
+    if (member.status == api::RequestStatus::Executed) {
+        parts = {member.note, member.rolloutFailure};
+    } else if (member.status == api::RequestStatus::Failed || !member.outcome.isEmpty()) {
+        parts = {member.failureReason.isEmpty() ? api::withLocalTimes(member.progressText)
+                                                : member.failureReason,
+                 member.whatToCheck};
+    }
+    parts.removeAll(QString());
+    return parts.join(u' ');
+}
+
+/// Returns who rejected the members and why. Members with the same sentence share a line.
+QStringList rejectionLines(const VisibleSet &set)
+{
+    QStringList lines;
+    QStringList sentences;
+    for (const AccessRequest &member : set.members) {
+        if (member.status != api::RequestStatus::Rejected ||
+            sentences.contains(member.progressText))
+            continue;
+        sentences.append(member.progressText);
+        const auto others =
+            std::ranges::count(set.members, member.progressText, &AccessRequest::progressText) - 1;
+        lines.append(terminalSafe(u"%1%2: %3"_s.arg(
+            member.shownName(), others > 0 ? u" and %1 more"_s.arg(others) : QString(),
+            api::withLocalTimes(member.progressText))));
+    }
+    return lines;
+}
+
+} // namespace
+
+client::ApiResult<VisibleSet> fetchSet(const Session &session, const AccessRequest &member)
+{
+    VisibleSet set{.state = member.set.value()};
+    auto page = session.tryCall(session.requests().list,
+                                {.setId = core::toText(set.state.id), .withSummary = true},
+                                {.limit = api::maxSetSize});
+    if (!page)
+        return client::apiFailure(page);
+    set.members = std::move(page->items);
+    std::ranges::reverse(set.members);
+    if (!set.members.empty())
+        set.state = set.members.front().set.value_or(set.state);
+    return set;
+}
+
+bool stillNeedsApproval(const AccessRequest &member)
+{
+    return member.isPending() && !member.waitsForSet.value_or(false);
+}
+
+api::RequestStatus statusOfSet(const api::RequestSet &set)
+{
+    using Status = api::RequestStatus;
+    const api::SetCounts &counts = set.counts;
+    for (const auto &[count, status] : {std::pair(counts.pending, Status::Pending),
+                                        {counts.approved, Status::Approved},
+                                        {counts.failed + counts.unknown, Status::Failed},
+                                        {counts.rejected, Status::Rejected},
+                                        {counts.cancelled, Status::Cancelled},
+                                        {counts.expired, Status::Expired}}) {
+        if (count > 0)
+            return status;
+    }
+    return set.hasSucceeded() ? Status::Executed : Status::Failed;
+}
+
+QString setAction(const VisibleSet &set)
+{
+    const QString folder = std::cmp_equal(set.members.size(), set.state.size)
+                               ? commonFolderOf(set.members)
+                               : QString();
+    return terminalSafe(folder.isEmpty() ? set.state.action
+                                         : u"%1 in %2"_s.arg(set.state.action, folder));
+}
+
+QString setTitle(const VisibleSet &set)
+{
+    const bool seesFirst = set.members.empty() ||
+                           std::cmp_equal(set.members.size(), set.state.counts.total()) ||
+                           std::ranges::contains(set.members, set.state.id, &AccessRequest::id);
+    const QUuid id = seesFirst ? set.state.id : set.members.front().id;
+    return u"%1: %2"_s.arg(shortenedId(core::toText(id)), setAction(set));
+}
+
+QString setStateText(const api::RequestSet &set)
+{
+    return terminalSafe(api::withLocalTimes(set.progressText));
+}
+
+QStringList memberLines(const std::vector<AccessRequest> &members)
+{
+    std::vector<QStringList> rows;
+    rows.reserve(members.size());
+    for (const AccessRequest &member : members)
+        rows.push_back({member.shownName(), memberChangeText(member)});
+    return alignedLines(rows);
+}
+
+QStringList hiddenMembersLines(const VisibleSet &set)
+{
+    const auto hidden = set.state.counts.total() - std::ssize(set.members);
+    if (hidden <= 0)
+        return {};
+    return {u"  and %1 more that you can't see"_s.arg(hidden)};
+}
+
+QStringList memberFailureLines(const VisibleSet &set)
+{
+    QStringList lines;
+    for (const AccessRequest &member : set.members) {
+        const QString text = memberFailureText(member);
+        const QString label = member.status == api::RequestStatus::Executed ? u"Needs attention"_s
+                              : member.outcome.isEmpty()                    ? u"Failed"_s
+                                                                            : u"Outcome unknown"_s;
+        if (!text.isEmpty())
+            lines.append(terminalSafe(u"%1: %2 (%3). %4"_s.arg(
+                label, member.shownName(), shortenedId(core::toText(member.id)), text)));
+    }
+    return lines;
+}
+
+void printSet(const VisibleSet &set)
+{
+    std::vector<QStringList> rows;
+    for (const AccessRequest &member : set.members) {
+        QStringList tags = bracketedTags(member);
+        tags.removeAll(u"[Production]"_s);
+        tags.removeAll(u"[%1]"_s.arg(statusText(member)));
+        tags.prepend(memberChangeText(member));
+        rows.push_back({shortenedId(core::toText(member.id)), member.shownName(),
+                        statusText(member), tags.join(u' ').trimmed()});
+    }
+    QStringList lines{u"Set "_s + setTitle(set)};
+    for (const QString &line : alignedLines(rows))
+        lines.append(u"  "_s + line);
+    lines << hiddenMembersLines(set) << setStateText(set.state) << rejectionLines(set)
+          << memberFailureLines(set);
+    for (const QString &line : std::as_const(lines))
+        print(markedRows(line, terminalWidth()).join(u'\n'));
+    print({});
+}
+
+} // namespace sb::cli
