@@ -5,7 +5,6 @@
 
 #include <QDir>
 #include <QFile>
-#include <QJsonArray>
 #include <QJsonObject>
 
 namespace sb::test {
@@ -54,6 +53,19 @@ void SbctlFixture::startAgent()
     };
     if (!waitUntil(hasStore))
         qFatal("The agent didn't report its store");
+}
+
+QStringList SbctlFixture::submitSet(const QString &type, const QJsonArray &bodies)
+{
+    const QJsonObject set{{u"type"_s, type}, {u"requests"_s, bodies}};
+    const Reply reply = programs.call("POST", u"/api/v1/request-sets"_s, u"developer"_s,
+                                      QJsonDocument(set).toJson());
+    if (reply.status != 201)
+        qFatal("The set was refused: %s", reply.body.constData());
+    QStringList ids;
+    for (const QJsonValue member : QJsonDocument::fromJson(reply.body).array())
+        ids.append(member[u"id"].toString());
+    return ids;
 }
 
 QString SbctlFixture::runtimeDirectory(const QString &person) const

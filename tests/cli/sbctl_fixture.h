@@ -3,6 +3,7 @@
 
 #include "tests/support/programs/program_fixture.h"
 
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QTemporaryDir>
 
@@ -41,6 +42,8 @@ public:
     /// Starts the agent and waits for its store. An earlier request would get a warning that stops
     /// a scripted vote.
     void startAgent();
+    /// Submits a set as the developer, and returns its members' IDs. Aborts the test on failure.
+    QStringList submitSet(const QString &type, const QJsonArray &bodies);
     [[nodiscard]] QString passwordOf(const QString &role) const;
     [[nodiscard]] QString runtimeDirectory(const QString &person) const;
     [[nodiscard]] QProcessEnvironment environmentOf(const QString &person) const;

@@ -99,8 +99,8 @@ public:
         return reply.object();
     }
 
-    /// Requests a change as the developer, and returns its ID. `more` adds or replaces members.
-    QString change(const QString &name, const QJsonObject &more = {})
+    /// Returns the body of a change. `more` adds or replaces members.
+    static QJsonObject changeBody(const QString &name, const QJsonObject &more = {})
     {
         using namespace Qt::StringLiterals;
         QJsonObject body{{u"target_provider_type"_s, u"aws-params"_s},
@@ -109,7 +109,13 @@ public:
                          {u"key_values"_s, QJsonObject{{u"value"_s, u"n3w-v4lue"_s}}}};
         for (auto member = more.begin(); member != more.end(); ++member)
             body.insert(member.key(), member.value());
-        return post("developer", {}, body).value(u"id").toString();
+        return body;
+    }
+
+    /// Requests a change as the developer, and returns its ID.
+    QString change(const QString &name, const QJsonObject &more = {})
+    {
+        return post("developer", {}, changeBody(name, more)).value(u"id").toString();
     }
 
     /// Requests a set of changes, and returns the members' IDs. `values` replaces the usual value
@@ -117,14 +123,12 @@ public:
     QStringList changeTogether(const QStringList &names, const QMap<QString, QString> &values = {})
     {
         using namespace Qt::StringLiterals;
-        QStringList ids;
+        QJsonArray bodies;
         for (const QString &name : names) {
-            QJsonObject more = ids.isEmpty() ? QJsonObject{{u"set_size"_s, names.size()}}
-                                             : QJsonObject{{u"set_id"_s, ids.first()}};
-            if (values.contains(name))
-                more.insert(u"key_values"_s, QJsonObject{{u"value"_s, values[name]}});
-            ids.append(change(name, more));
+            const QJsonObject value{{u"value"_s, values.value(name, u"n3w-v4lue"_s)}};
+            bodies.append(changeBody(name, {{u"key_values"_s, value}}));
         }
+        QStringList ids = fixture.submitSet(u"patch"_s, bodies);
         const auto isLookedUp = [&] {
             return sqlValue(fixture.programs.databaseUrl(),
                             "SELECT count(*) FROM sync_jobs WHERE discover_target LIKE 'secret:%' "
@@ -139,20 +143,15 @@ public:
     QStringList readTogether(const QStringList &names, QJsonObject body = {})
     {
         using namespace Qt::StringLiterals;
-        QStringList ids;
         body.insert(u"target_provider_type"_s, u"aws-params"_s);
         body.insert(u"justification"_s, u"OPS-2"_s);
+        body.insert(u"target_keys"_s, QJsonArray{u"value"_s});
+        QJsonArray bodies;
         for (const QString &name : names) {
-            QJsonObject member = body;
-            member.insert(u"target_secret_ref"_s, name);
-            member.insert(u"target_keys"_s, QJsonArray{u"value"_s});
-            if (ids.isEmpty())
-                member.insert(u"set_size"_s, names.size());
-            else
-                member.insert(u"set_id"_s, ids.first());
-            ids.append(post("developer", u"/read"_s, member).value(u"id").toString());
+            body.insert(u"target_secret_ref"_s, name);
+            bodies.append(body);
         }
-        return ids;
+        return fixture.submitSet(u"read"_s, bodies);
     }
 
     QJsonObject request(const QString &id)

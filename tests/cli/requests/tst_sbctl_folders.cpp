@@ -366,22 +366,15 @@ private Q_SLOTS:
         const auto restore = qScopeGuard([&] {
             runSql(url, "UPDATE workflow_definitions SET min_approvers = min_approvers - 1");
         });
-        QString id;
-        for (const QString &name : {u"one"_s, u"two"_s}) {
-            QJsonObject body{{u"target_provider_type"_s, u"file"_s},
-                             {u"target_secret_ref"_s, name},
-                             {u"justification"_s, u"x"_s},
-                             {u"key_values"_s, QJsonObject{{u"PASSWORD"_s, u"g00d-v4lue"_s},
-                                                           {name, u"0ther-v4lue"_s}}}};
-            body.insert(id.isEmpty() ? u"set_size"_s : u"set_id"_s,
-                        id.isEmpty() ? QJsonValue(2) : QJsonValue(id));
-            id = m_site->sbctl.programs
-                     .call("POST", u"/api/v1/requests"_s, u"developer"_s,
-                           QJsonDocument(body).toJson())
-                     .object()
-                     .value(u"set_id")
-                     .toString();
-        }
+        QJsonArray bodies;
+        for (const QString &name : {u"one"_s, u"two"_s})
+            bodies.append(
+                QJsonObject{{u"target_provider_type"_s, u"file"_s},
+                            {u"target_secret_ref"_s, name},
+                            {u"justification"_s, u"x"_s},
+                            {u"key_values"_s, QJsonObject{{u"PASSWORD"_s, u"g00d-v4lue"_s},
+                                                          {name, u"0ther-v4lue"_s}}}});
+        const QString id = m_site->sbctl.submitSet(u"patch"_s, bodies).first();
         const QStringList before = m_site->pending();
         QCOMPARE(before.size(), 2);
         const QString correct = u"request correct %1 "_s.arg(id);

@@ -208,16 +208,6 @@ private Q_SLOTS:
         m_site->run("developer", u"request cancel "_s + ids[0]);
     }
 
-    void incompleteSetCannotBeApproved()
-    {
-        const QString id = m_site->change(freshNames(1).first(), {{u"set_size"_s, 2}});
-        const auto terminal = m_site->open("approver", u"approve "_s + id);
-        QCOMPARE(terminal->exitCode(), 6);
-        VERIFY_MATCH(shownTo("developer", u"show "_s + id), u"1 of 2 submitted"_s);
-        QCOMPARE(m_site->states({id}), u"pending"_s);
-        m_site->run("developer", u"request cancel "_s + id);
-    }
-
     void approverOnlySeesAndDecidesTheirOwnPart()
     {
         m_site->addSam(u"--scope secret_ref_prefix=/shop/prod/pay/"_s);

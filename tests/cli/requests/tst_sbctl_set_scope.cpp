@@ -171,13 +171,15 @@ private Q_SLOTS:
         ParameterSite site({nameAt(0)});
         runSql(site.fixture.programs.databaseUrl(),
                "INSERT INTO stores (provider_type, name) VALUES ('vault', 'us')");
-        const auto changeIn = [&](const QString &mount, QJsonObject more) {
-            more.insert(u"target_provider_type"_s, u"vault"_s);
-            more.insert(u"target_provider_config"_s, QJsonObject{{u"kvMount"_s, mount}});
-            return site.change(u"app/db"_s, more);
+        const auto changeIn = [](const QString &mount) {
+            return ParameterSite::changeBody(
+                u"app/db"_s, {{u"target_provider_type"_s, u"vault"_s},
+                              {u"target_provider_config"_s, QJsonObject{{u"kvMount"_s, mount}}}});
         };
-        const QString first = changeIn(u"kv1"_s, {{u"set_size"_s, 2}});
-        const QString second = changeIn(u"kv2"_s, {{u"set_id"_s, first}});
+        const QStringList ids =
+            site.fixture.submitSet(u"patch"_s, {changeIn(u"kv1"_s), changeIn(u"kv2"_s)});
+        const QString &first = ids[0];
+        const QString &second = ids[1];
         const QString correct =
             u"request correct %1 --yes --reason x -o json --secret "_s.arg(first);
         VERIFY_MATCH(site.tryRun("developer", correct + u"app/db"_s).ending(),
@@ -201,10 +203,12 @@ private Q_SLOTS:
         ParameterSite site({nameAt(0)});
         runSql(site.fixture.programs.databaseUrl(),
                "INSERT INTO stores (provider_type, name) VALUES ('vault', 'us')");
-        const QString first =
-            site.change(u"app/db"_s, {{u"target_provider_type"_s, u"vault"_s}, {u"set_size"_s, 2}});
-        const QString second = site.change(
-            u"app/mail"_s, {{u"target_provider_type"_s, u"vault"_s}, {u"set_id"_s, first}});
+        const QJsonObject inVault{{u"target_provider_type"_s, u"vault"_s}};
+        const QStringList ids =
+            site.fixture.submitSet(u"patch"_s, {ParameterSite::changeBody(u"app/db"_s, inVault),
+                                                ParameterSite::changeBody(u"app/mail"_s, inVault)});
+        const QString &first = ids[0];
+        const QString &second = ids[1];
 
         QTemporaryFile lock;
         QVERIFY(lock.open());
