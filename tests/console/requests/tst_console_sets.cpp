@@ -375,13 +375,14 @@ private Q_SLOTS:
         SampleShop shop(fixture.broker);
         const QStringList refs = shop.addSecrets(u"shop/prod/db-"_s, 2);
         shop.vault.write(refs[1], {u"PASSWORD"_s, u"OLD"_s});
-        const QString later = QDateTime::currentDateTimeUtc().addDays(1).toString(Qt::ISODate);
+        const QByteArray time =
+            QDateTime::currentDateTimeUtc().addDays(1).toString(Qt::ISODate).toUtf8();
+        const QByteArray later = R"({"not_before":")" + time + "\",";
         const QString first =
-            shop.submit(refs[0], u"k8Qz3mVw"_s, {{u"set_size"_s, 2}, {u"not_before"_s, later}});
-        shop.submit(refs[1], {},
-                    {{u"set_id"_s, first},
-                     {u"not_before"_s, later},
-                     {u"key_values"_s, QJsonObject{{u"OLD"_s, QJsonObject{{u"remove"_s, true}}}}}});
+            shop.vault
+                .submitSet({{refs[0], later + R"("key_values":{"PASSWORD":"k8Qz3mVw"}})"},
+                            {refs[1], later + R"("key_values":{"OLD":{"remove":true}}})"}})
+                .first();
         QCOMPARE(
             fixture.broker.post(u"/api/v1/requests/%1/cancel"_s.arg(first), u"developer"_s).status,
             200);
@@ -398,7 +399,7 @@ private Q_SLOTS:
             .hold(bytesOf("r7Tn2pXc"), u"pasted"_s);
         confirm(dialog, u"Request 2 &changes"_s);
         const QByteArray renewed = "access_requests WHERE set_size = 2 AND status = 'pending'";
-        QCOMPARE(fixture.broker.count(renewed + " AND not_before = '" + later.toUtf8() + '\''), 2);
+        QCOMPARE(fixture.broker.count(renewed + " AND not_before = '" + time + '\''), 2);
         QCOMPARE(fixture.broker.count(renewed + " AND removed_keys::text LIKE '%OLD%'"), 1);
     }
 
@@ -464,10 +465,10 @@ private Q_SLOTS:
         test::ProxiedFixture fixture;
         SampleShop shop(fixture.broker);
         const QStringList refs = shop.addSecrets(u"shop/prod/db-"_s, 2);
-        const QByteArray read = R"({"target_keys":["PASSWORD"],"access_seconds":7200,)";
-        const QString id = shop.vault.submit(refs[0], read + R"("set_size":2})");
-        fixture.broker.approve(
-            shop.vault.submit(refs[1], read + R"("set_id":")" + id.toUtf8() + R"("})"));
+        const QByteArray read = R"({"target_keys":["PASSWORD"],"access_seconds":7200})";
+        const QStringList ids = shop.vault.submitSet({{refs[0], read}, {refs[1], read}});
+        const QString &id = ids[0];
+        fixture.broker.approve(ids[1]);
         fixture.broker.approve(id);
         shop.vault.work();
         const QString path = u"/api/v1/requests/"_s + id;
@@ -516,10 +517,11 @@ private Q_SLOTS:
         test::ProxiedFixture fixture;
         SampleShop shop(fixture.broker);
         const QStringList refs = shop.addSecrets(u"shop/staging/db-"_s, 2);
-        const QString first = shop.submit(refs[0], u"k8Qz3mVw"_s, {{u"set_size"_s, 2}});
-        const QString misspelled = shop.submit(
-            refs[1], {},
-            {{u"set_id"_s, first}, {u"key_values"_s, QJsonObject{{u"PASWORD"_s, u"k8Qz3mVw"_s}}}});
+        const QStringList ids =
+            shop.vault.submitSet({{refs[0], R"({"key_values":{"PASSWORD":"k8Qz3mVw"}})"},
+                                  {refs[1], R"({"key_values":{"PASWORD":"k8Qz3mVw"}})"}});
+        const QString &first = ids[0];
+        const QString &misspelled = ids[1];
         fixture.signIn(u"approver"_s);
         fixture.stopPolling();
         press(fixture.page<InboxPage>(u"inbox"_s), u"approve"_s, u"&Approve 2…"_s);

@@ -19,11 +19,9 @@ void addSetAndBadValue(SampleCompany &company)
         company.vault.write(u"shop/prod/"_s + name, {u"PASSWORD"_s, u"USER"_s});
     company.vault.discover();
     const QByteArray change = R"({"key_values":{"PASSWORD":"tulip-4711"},
-        "justification":"New message broker, OPS-823",)";
-    const QString id =
-        company.vault.submit(u"shop/prod/orders"_s, change + R"("set_size":2})", u"emil"_s);
-    company.vault.submit(u"shop/prod/shipping"_s, change + R"("set_id":")" + id.toLatin1() + "\"}",
-                         u"emil"_s);
+        "justification":"New message broker, OPS-823"})";
+    company.vault.submitSet({{u"shop/prod/orders"_s, change}, {u"shop/prod/shipping"_s, change}},
+                            u"emil"_s);
     company.vault.submit(u"shop/staging/database"_s, R"({"key_values":{"PASSWORD":"changeme"},
         "justification":"Rebuild staging, OPS-824"})",
                          u"dora"_s);

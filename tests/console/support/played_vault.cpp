@@ -131,7 +131,7 @@ int PlayedVault::work()
     }
 }
 
-QString PlayedVault::submit(const QString &ref, const QByteArray &body, const QString &who)
+QJsonObject PlayedVault::requestFor(const QString &ref, const QByteArray &body) const
 {
     QJsonObject request = QJsonDocument::fromJson(body).object();
     request.insert(u"target_provider_type"_s, u"vault"_s);
@@ -139,6 +139,29 @@ QString PlayedVault::submit(const QString &ref, const QByteArray &body, const QS
     request.insert(u"cluster_name"_s, m_name);
     if (!request.contains(u"justification"))
         request.insert(u"justification"_s, u"OPS-822"_s);
+    return request;
+}
+
+QStringList PlayedVault::submitSet(const std::vector<std::pair<QString, QByteArray>> &members,
+                                   const QString &who)
+{
+    QJsonArray requests;
+    for (const auto &[ref, body] : members)
+        requests.append(requestFor(ref, body));
+    const bool isPatch = requests.first().toObject().contains(u"key_values");
+    const QJsonObject set{{u"type"_s, isPatch ? u"patch"_s : u"read"_s}, {u"requests"_s, requests}};
+    const Reply reply = m_broker.post(u"/api/v1/request-sets"_s, who, QJsonDocument(set).toJson());
+    if (reply.status != 201)
+        qFatal("played Vault: %d %s", reply.status, reply.body.constData());
+    QStringList ids;
+    for (const auto &request : QJsonDocument::fromJson(reply.body).array())
+        ids.append(request.toObject().value(u"id").toString());
+    return ids;
+}
+
+QString PlayedVault::submit(const QString &ref, const QByteArray &body, const QString &who)
+{
+    const QJsonObject request = requestFor(ref, body);
     const QString path =
         request.contains(u"key_values") ? u"/api/v1/requests"_s : u"/api/v1/requests/read"_s;
     return successOf(m_broker.post(path, who, QJsonDocument(request).toJson()))

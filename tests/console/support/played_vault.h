@@ -38,6 +38,9 @@ public:
     /// The same, and then approves and executes it.
     QString execute(const QString &ref, const QByteArray &body,
                     const QString &who = QStringLiteral("developer"));
+    /// Submits one set, and returns its members' IDs. Each member is a secret's path and a body.
+    QStringList submitSet(const std::vector<std::pair<QString, QByteArray>> &members,
+                          const QString &who = QStringLiteral("developer"));
     /// Returns what opens the page of a secret that the server knows.
     [[nodiscard]] QString argumentOf(const QString &ref) const;
 
@@ -51,6 +54,7 @@ private:
     };
 
     QJsonObject send(const QString &path, const QJsonObject &body, const QJsonObject &job = {});
+    [[nodiscard]] QJsonObject requestFor(const QString &ref, const QByteArray &body) const;
     [[nodiscard]] QJsonObject stateOf(const QString &ref) const;
     /// Return the members of the job's result.
     QJsonObject list(const QJsonObject &job);

@@ -40,11 +40,13 @@ QString SampleShop::submit(const QString &ref, const QString &value, QJsonObject
 
 QStringList SampleShop::submitSet(const QStringList &refs, const QMap<int, QString> &values)
 {
-    QStringList ids;
-    for (int at = 0; at < refs.size(); ++at)
-        ids.append(submit(refs[at], values.value(at, u"k8Qz3mVw"_s),
-                          at == 0 ? QJsonObject{{u"set_size"_s, refs.size()}}
-                                  : QJsonObject{{u"set_id"_s, ids.front()}}));
+    std::vector<std::pair<QString, QByteArray>> members;
+    for (int at = 0; at < refs.size(); ++at) {
+        const QJsonObject keys{{u"PASSWORD"_s, values.value(at, u"k8Qz3mVw"_s)}};
+        members.emplace_back(refs[at],
+                             QJsonDocument(QJsonObject{{u"key_values"_s, keys}}).toJson());
+    }
+    QStringList ids = vault.submitSet(members);
     // The agent looks up the keys.
     vault.work();
     return ids;
