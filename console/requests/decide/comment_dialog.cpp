@@ -1,6 +1,5 @@
 #include "console/requests/decide/comment_dialog.h"
 
-#include "console/requests/view/vote_parts.h"
 #include "console/style/text_style.h"
 
 #include <algorithm>
@@ -20,8 +19,8 @@ CommentDialog::CommentDialog(Session &session, const api::AccessRequest &request
     const bool hasColleague = request.requesterId == session.user().id &&
                               !std::ranges::all_of(request.askedValues, &api::AskedValue::isByLink);
     addField(u"/text"_s, tr("&Comment"), m_text);
-    addBesideLabel(*m_text,
-                   {hintAbove(*m_text, tr("Comments can't be edited. Don't include secrets."))});
+    m_text->setAccessibleDescription(tr("Comments can't be edited. Don't include secrets."));
+    addBesideLabel(*m_text, {makeLabel(TextRole::Muted, m_text->accessibleDescription(), this)});
     QString effect = tr("Commenting does not approve the request. Your comment is visible to "
                         "anyone who can see this request.");
     if (hasColleague)

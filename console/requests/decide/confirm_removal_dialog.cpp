@@ -1,7 +1,6 @@
 #include "console/requests/decide/confirm_removal_dialog.h"
 
 #include "console/parts/action.h"
-#include "console/requests/view/vote_parts.h"
 #include "console/style/text_style.h"
 #include "shared/api/access_text.h"
 
@@ -49,8 +48,9 @@ ConfirmRemovalDialog::ConfirmRemovalDialog(Session &session, const api::AccessRe
     m_reason->setTabChangesFocus(true);
     m_reason->setFixedHeight(fontMetrics().height() * 3 + spacing::two);
     addField(u"/reason"_s, tr("&Reason"), m_reason);
+    m_reason->setAccessibleDescription(tr("Kept in the audit trail. Don't include secrets."));
     addBesideLabel(*m_reason,
-                   {hintAbove(*m_reason, tr("Kept in the audit trail. Don't include secrets."))});
+                   {makeLabel(TextRole::Muted, m_reason->accessibleDescription(), this)});
     addEffect(Tone::Warning,
               tr("This doesn't drop any user, so check the database first. The selected users will "
                  "count as removed, and the request and audit trail will name you. This can't be "

@@ -1,43 +1,79 @@
-// Base class for dialogs that confirm a decision on requests. The button is disabled for a moment
-// after the dialog opens, after each call and whenever its text changes, so that a double click, a
-// second Enter or input intended for another window can't confirm something that nobody has read.
+// Confirms any decision on one request, similar requests or a set. It shows the server's preview,
+// keeps it current, and sends the decision with the token of what the user has read.
 #pragma once
 
-#include "console/forms/form_dialog.h"
+#include "console/locks/order_view.h"
+#include "console/requests/decide/decision_view.h"
+#include "console/requests/decide/guarded_dialog.h"
 
-#include <QTimer>
+#include <QPlainTextEdit>
 
 namespace sb::console {
 
-class DecisionDialog : public FormDialog
+class DecisionDialog final : public GuardedDialog
 {
     Q_OBJECT
 
+public:
+    /// The decision covers `requests`, which must not be empty, and whatever `include` adds.
+    /// `session` must outlive the dialog. Without `projectName`, the project is shown by its ID.
+    DecisionDialog(Session &session, api::DecisionAction action,
+                   const std::vector<api::AccessRequest> &requests,
+                   api::Inclusion include = api::Inclusion::Set, QWidget *parent = nullptr,
+                   const NameOf &projectName = {});
+
+    /// Does nothing while the decision is being sent.
+    void reject() override;
+
+Q_SIGNALS:
+    /// Carries the requests as the server returned them.
+    void decided(const std::vector<sb::api::AccessRequest> &requests);
+
 protected:
-    DecisionDialog(const QString &title, const QString &sendText, QWidget *parent);
-
-    /// True if the decision can be sent once the pause is over.
-    [[nodiscard]] virtual bool isReady() const = 0;
-
-    /// Enables or disables the button, and starts a pause if the text has changed. Call it after
-    /// each update.
-    void offerButton();
-    /// Like `offerButton`, after a change that the user has just made and needs no time to read.
-    void offerButtonAfterOwnChange();
-    void pause();
-    /// Focuses the button whenever it's enabled, unless the user has moved to another widget.
-    void focusButtonWhenEnabled();
-
-    bool event(QEvent *event) override;
+    [[nodiscard]] bool isReady() const override;
+    void send() override;
 
 private:
-    /// Adds the texts that `part` shows, except error messages.
-    void addTextsOf(const QWidget &part, QStringList &texts) const;
-    [[nodiscard]] QStringList shownTexts() const;
+    enum class State {
+        /// Nothing can be sent before the first preview, or after one has failed.
+        Loading,
+        Current,
+        /// The server refused the decision because of news, which the next preview will show.
+        Refused,
+        /// None of the requests can be decided.
+        Closed,
+    };
 
-    QTimer m_pause;
-    QStringList m_texts;
-    bool m_focusesButton = false;
+    [[nodiscard]] bool isApproval() const;
+    void addTextField();
+    void fetchPreview();
+    void takePreview(api::DecisionPreview preview);
+    void showLoadError(const client::ApiError &error);
+    void showPreview(const api::DecisionPreview &preview);
+    /// Updates the heading, the effect and the buttons, which depend on the selection.
+    void showEffect();
+    void showNews(const QString &text);
+    /// Explains why none of the requests can be decided, and leaves only “Close”.
+    void showClosed();
+    void takeResponse(const client::ApiResult<client::Page<api::AccessRequest>> &response);
+
+    Session &m_session;
+    api::DecisionAction m_action;
+    /// Its `seen` is the token of what the user has read.
+    api::DecisionPreviewInput m_input;
+    State m_state = State::Loading;
+    DecisionView *m_view;
+    OrderToApprove *m_order;
+    QPlainTextEdit *m_text = nullptr;
+    Banner *m_effect = new Banner(this);
+    QPushButton *m_selectAnyway = new QPushButton(this);
+    client::CallSlot m_previewCall{this};
+    /// Something changed during a call, so another preview must follow it.
+    bool m_isPreviewDue = false;
+    /// Delays the next preview while an agent is looking up a secret's keys, or after an error.
+    QTimer m_retry;
+    /// Why the server refused to stop an approved request.
+    QString m_refusal;
 };
 
 } // namespace sb::console

@@ -1,6 +1,5 @@
 #include "console/requests/inbox/inbox_model.h"
 
-#include "console/requests/text/batch_text.h"
 #include "console/requests/text/request_columns.h"
 #include "console/requests/text/set_text.h"
 #include "console/style/text_style.h"

@@ -3,7 +3,6 @@
 #include "console/style/icon.h"
 #include "console/style/time_text.h"
 #include "console/widgets/button_key.h"
-#include "shared/api/alike_requests.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
 
@@ -107,17 +106,8 @@ void InboxPage::connectDetail()
 
 void InboxPage::addKeys()
 {
-    // For a batch, decide only the requests that are still in it, and not those that the user has
-    // ungrouped.
-    const auto decideAlike = [this](api::Decision decision) {
-        m_actions.decideSeveral(m_detail->isBatch() ? m_detail->batch().requests : alike(),
-                                decision);
-    };
-    for (QWidget *part : std::initializer_list<QWidget *>{&panel().view(), m_detail}) {
-        m_actions.addKeysTo(*part);
-        addKeyTo(*part, Qt::SHIFT | Qt::Key_A, [=] { decideAlike(api::Decision::Approve); });
-        addKeyTo(*part, Qt::SHIFT | Qt::Key_R, [=] { decideAlike(api::Decision::Reject); });
-    }
+    m_actions.addKeysTo(panel().view());
+    m_actions.addKeysTo(*m_detail);
     // Only the list gets these shortcuts, because the detail pane uses the arrow keys to scroll.
     addKeyTo(panel().view(), Qt::Key_Right, [this] { showEach(); });
     addKeyTo(panel().view(), Qt::Key_Left, [this] { foldAgain(); });
@@ -238,19 +228,6 @@ void InboxPage::addBatchActions(QMenu &menu)
 {
     if (!m_apart.isEmpty())
         menu.addAction(tr("Group similar requests\tLeft"), this, &InboxPage::foldAgain);
-    const std::vector<api::AccessRequest> all = alike();
-    if (m_detail->request().setId ||
-        all.size() <= std::max<std::size_t>(1, m_detail->batch().requests.size()))
-        return;
-    const auto withKey = [this](const QString &text, const QString &key) {
-        return m_detail->batch().requests.empty() ? QString(text + u'\t' + key) : text;
-    };
-    menu.addAction(
-        withKey(tr("Approve all %1 for this environment…").arg(all.size()), tr("Shift+A")), this,
-        [this, all] { m_actions.decideSeveral(all, api::Decision::Approve); });
-    menu.addAction(
-        withKey(tr("Reject all %1 for this environment…").arg(all.size()), tr("Shift+R")), this,
-        [this, all] { m_actions.decideSeveral(all, api::Decision::Reject); });
 }
 
 void InboxPage::formBatches()
@@ -359,20 +336,6 @@ void InboxPage::rowChosen(int row)
         });
     m_detail->show();
     m_detail->setRequest(m_model.at(row), m_model.batchAt(row));
-}
-
-std::vector<api::AccessRequest> InboxPage::alike()
-{
-    const int selected = panel().view().currentSourceRow();
-    if (selected < 0 || selected >= m_model.rowCount())
-        return {};
-    const api::AccessRequest &chosen = m_model.at(selected);
-    std::vector<api::AccessRequest> shown;
-    for (int row = 0; row < m_model.rowCount(); ++row) {
-        if (m_model.at(row).requesterId == chosen.requesterId && panel().filter().matches(row))
-            shown.push_back(m_model.at(row));
-    }
-    return api::alikeRequests(chosen, shown);
 }
 
 client::RequestFilter InboxPage::waiting() const

@@ -82,10 +82,6 @@ private:
     void showEach();
     void foldAgain();
     void noteSelection();
-    /// Returns the selected request, and all others that pass the filter and have the same
-    /// requester and environment. Unlike a batch, they include reads, removals and requests with a
-    /// warning.
-    [[nodiscard]] std::vector<api::AccessRequest> alike();
     /// Shows the request with that id, even if the list does not contain it.
     void showRequest(const QUuid &id);
     void showSent(const api::AccessRequest &request);

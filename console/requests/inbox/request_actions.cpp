@@ -4,14 +4,11 @@
 #include "console/locks/known_locks.h"
 #include "console/requests/decide/comment_dialog.h"
 #include "console/requests/decide/confirm_removal_dialog.h"
-#include "console/requests/decide/decide_batch_dialog.h"
-#include "console/requests/decide/emergency_dialog.h"
-#include "console/requests/decide/whole_set_dialog.h"
+#include "console/requests/decide/decision_dialog.h"
 #include "console/requests/inbox/vote_rights.h"
 #include "console/requests/reveal/reveal_dialog.h"
 #include "console/requests/submit/set_again.h"
 #include "console/requests/submit/undo_set_dialog.h"
-#include "console/requests/text/batch_text.h"
 #include "console/requests/text/request_words.h"
 #include "console/session/error_text.h"
 #include "console/session/session.h"
@@ -35,7 +32,7 @@
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
-using client::ApiResult;
+using api::DecisionAction;
 
 namespace {
 
@@ -49,7 +46,7 @@ RequestActions::RequestActions(const PageContext &context, Page &page, RequestDe
       m_projectName(std::move(projectName)), m_watch(context.session)
 {
     for (const Offer &offer : offers()) {
-        if (offer.placement == Placement::Menu)
+        if (offer.placement <= Placement::Menu)
             continue;
         QPushButton *button = detail.addToFooter(offer.name, offer.placement == Placement::Link);
         if (offer.placement == Placement::Main)
@@ -136,9 +133,8 @@ std::vector<RequestActions::Offer> RequestActions::ownSteps(const api::AccessReq
     return {{.name = u"withdraw"_s,
              .text = tr("&Withdraw…"),
              .what = tr("Withdraw your request before it takes effect"),
-             .run = std::bind_front(&RequestActions::withdraw, this),
-             .isShown = (isSingle || isMember) && request.requesterId == m_session.user().id &&
-                        (request.isPending() || request.mayCancel.value_or(false))},
+             .run = deciding(DecisionAction::Withdraw),
+             .isShown = rightsIn(m_detail, m_session.user().id).mayWithdraw},
             {.name = u"endAccess"_s,
              .text = tr("End access…"),
              .what = tr("End this timed access early"),
@@ -172,22 +168,34 @@ std::vector<RequestActions::Offer> RequestActions::ownSteps(const api::AccessReq
 
 std::vector<RequestActions::Offer> RequestActions::mainSteps(const api::AccessRequest &request)
 {
-    using Decision = DecideRequestDialog::Decision;
-    const VoteRights rights = rightsIn(m_detail);
+    const VoteRights rights = rightsIn(m_detail, m_session.user().id);
     const bool isPending = request.isPending() || rights.votes > 0;
-    const bool reviews = !m_detail.isBatch() && request.mayReview.value_or(false);
+    const bool reviews = rights.mayReview && !rights.mayUseEmergency;
     const bool revealsAgain = m_detail.sequel().revealsAgain;
     const QString again =
         api::createsDatabaseUser(request) ? tr("Get anothe&r user") : tr("&Reveal again");
     const QString count = rights.votes > 1 ? u" %1"_s.arg(rights.votes) : QString();
     const QString rejected = isInSetOfChanges(request) ? u' ' + tr("set") : count;
-    return {{.name = u"emergency"_s,
+    const bool mayHaveSimilar =
+        !m_detail.isBatch() && !request.set && !summaryOf(request).similarityKey.isEmpty();
+    const auto forSimilar = [&](DecisionAction action, const QString &text, Qt::Key key) {
+        return Offer{.name = text,
+                     .text = text,
+                     .key = Qt::SHIFT | key,
+                     .run = deciding(action, mayHaveSimilar),
+                     .isShown = rights.votes > 0,
+                     .needs = Needs::Vote,
+                     .placement = mayHaveSimilar ? Placement::Menu : Placement::Key};
+    };
+    return {forSimilar(DecisionAction::Reject, tr("Reject similar requests…"), Qt::Key_R),
+            forSimilar(DecisionAction::Approve, tr("Approve similar requests…"), Qt::Key_A),
+            {.name = u"emergency"_s,
              .text = reviews ? tr("Revie&w…") : tr("Emerge&ncy…"),
              .what = reviews ? tr("Close this emergency review with a comment")
                              : tr("Approve the request without waiting for votes. A review is "
                                   "required afterwards"),
              .key = Qt::Key_E,
-             .run = std::bind_front(&RequestActions::openEmergency, this),
+             .run = deciding(reviews ? DecisionAction::Review : DecisionAction::Emergency),
              .isShown = reviews || rights.mayUseEmergency,
              .needs = Needs::Vote},
             {.name = u"reject"_s,
@@ -195,7 +203,7 @@ std::vector<RequestActions::Offer> RequestActions::mainSteps(const api::AccessRe
              .what = isPending ? tr("Reject the request with a reason")
                                : tr("Stop the approved request before it takes effect"),
              .key = Qt::Key_R,
-             .run = std::bind_front(&RequestActions::decide, this, Decision::Reject),
+             .run = deciding(DecisionAction::Reject),
              .isShown = rights.mayReject,
              .needs = Needs::Vote},
             {.name = u"reveal"_s,
@@ -209,7 +217,7 @@ std::vector<RequestActions::Offer> RequestActions::mainSteps(const api::AccessRe
              .text = tr("&Approve%1…").arg(count),
              .what = tr("See what your approval will do, then confirm"),
              .key = Qt::Key_A,
-             .run = std::bind_front(&RequestActions::decide, this, Decision::Approve),
+             .run = deciding(DecisionAction::Approve),
              .isShown = rights.votes > 0,
              .needs = Needs::Vote,
              .placement = Placement::Main}};
@@ -260,7 +268,7 @@ void RequestActions::fillMenu(QMenu &menu)
     // Reverse the order: the footer ends with the main action, but a menu starts with it.
     std::ranges::reverse(all);
     for (const Offer &offer : all) {
-        if (!offer.isShown)
+        if (!offer.isShown || offer.placement == Placement::Key)
             continue;
         const QString text = u"%1\t%2"_s.arg(offer.text, offer.key.toString()).remove(u'&');
         const auto run = [this, name = offer.name, id = m_detail.shownId()] {
@@ -375,112 +383,57 @@ void RequestActions::confirmRemoval(const api::AccessRequest &request)
     dialog->open();
 }
 
-void RequestActions::decide(DecideRequestDialog::Decision decision,
-                            const api::AccessRequest &request)
+RequestActions::Run RequestActions::deciding(DecisionAction action, bool addsSimilar)
 {
-    const api::Decision vote = decision == DecideRequestDialog::Decision::Approve
-                                   ? api::Decision::Approve
-                                   : api::Decision::Reject;
-    if (isInSetOfChanges(request) && vote == api::Decision::Reject)
-        return actOnSet(false);
-    if (isInSet(request) && rightsIn(m_detail).votes > 0)
-        return openBatch(m_detail.members(), vote);
-    if (m_detail.isBatch() && m_detail.batch().requests.front().id == request.id)
-        return decideSeveral(m_detail.batch().requests, vote);
-    auto *dialog =
-        new DecideRequestDialog(m_session, request, decision, m_page.window(), m_projectName);
-    connect(dialog, &DecideRequestDialog::decided, this, [this](const api::AccessRequest &updated) {
-        m_detail.take(updated);
-        Q_EMIT decided(updated);
-        showAndFollow(updated, decisionNotice(updated));
-        Q_EMIT changed();
-        // If the page has moved on to the next request, that one is already being fetched.
-        if (m_detail.shownId() == updated.id)
-            m_detail.refresh();
-    });
-    connect(dialog, &QDialog::rejected, this, &RequestActions::refresh);
-    openDecision(dialog);
+    return [=, this](const api::AccessRequest &request) {
+        const bool isVote =
+            action == DecisionAction::Approve ||
+            (action == DecisionAction::Reject && rightsIn(m_detail, m_session.user().id).votes > 0);
+        const bool isOneRead = isInSet(request) && !request.isPatch() && !m_detail.isSet();
+        api::Inclusion include = addsSimilar ? api::Inclusion::Similar : api::Inclusion::Set;
+        if (isOneRead && !isVote && action != DecisionAction::Review)
+            include = api::Inclusion::None;
+        auto *dialog = new DecisionDialog(m_session, action,
+                                          m_detail.isBatch() ? m_detail.batch().requests
+                                                             : std::vector{request},
+                                          include, m_page.window(), m_projectName);
+        connect(dialog, &DecisionDialog::decided, this,
+                std::bind_front(&RequestActions::showDecided, this, action));
+        // Refresh even after Cancel, because the call may have succeeded although its response was
+        // lost.
+        connect(dialog, &QDialog::rejected, this, &RequestActions::refresh);
+        openDecision(dialog);
+    };
 }
 
-void RequestActions::decideSeveral(const std::vector<api::AccessRequest> &requests,
-                                   api::Decision decision)
+void RequestActions::showDecided(DecisionAction action,
+                                 const std::vector<api::AccessRequest> &requests)
 {
-    if (isDeciding() || m_settling.isActive())
-        return;
-    if (isInSet(m_detail.request()))
-        trigger(decision == api::Decision::Approve ? u"approve"_s : u"reject"_s);
-    else if (requests.size() > 1)
-        openBatch(requests, decision);
-}
-
-void RequestActions::actOnSet(bool isEmergency)
-{
-    using Purpose = WholeSetDialog::Purpose;
-    auto *dialog = new WholeSetDialog(m_session, m_detail.members(),
-                                      isEmergency ? Purpose::Emergency : Purpose::Reject,
-                                      m_projectName, m_page.window());
-    connect(dialog, &WholeSetDialog::decided, this, [=, this](const api::AccessRequest &member) {
+    const QUuid shown = m_detail.shownId();
+    const api::AccessRequest &first = requests.front();
+    const bool isSingle = requests.size() == 1 && !first.set && !m_detail.isBatch();
+    if (isSingle && first.id == shown)
+        m_detail.take(first);
+    if (isSingle && action != DecisionAction::Withdraw && action != DecisionAction::Emergency)
+        Q_EMIT decided(first);
+    else if (!isSingle && action != DecisionAction::Withdraw)
         Q_EMIT decidedSeveral();
-        showAndFollow(member,
-                      (isEmergency ? tr("Approved the set. %1") : tr("Rejected the set. %1"))
-                          .arg(progressOfSet(member.set.value_or(api::RequestSet()))));
-    });
-    // Refresh even after Cancel, because the call may have succeeded although its response was
-    // lost.
-    connect(dialog, &QDialog::finished, this, [this] {
-        m_page.takeFocus();
-        refresh();
-    });
-    openDecision(dialog);
-}
-
-void RequestActions::openBatch(const std::vector<api::AccessRequest> &requests,
-                               api::Decision decision)
-{
-    auto *dialog =
-        new DecideBatchDialog(m_session, requests, decision, m_projectName, m_page.window());
-    connect(dialog, &QDialog::finished, this, [this, dialog] {
-        if (const auto voted = dialog->decided(); !voted.empty()) {
-            Q_EMIT decidedSeveral();
-            showAndFollow(voted, noticeOfVotes);
-        }
-        m_page.takeFocus();
-        refresh();
-    });
-    openDecision(dialog);
+    if (action == DecisionAction::Review)
+        m_page.showNotice(
+            {.text = decisionNotice(action, requests), .stay = Notice::Stay::UntilReplaced});
+    else
+        showAndFollow(requests, std::bind_front(decisionNotice, action));
+    m_page.takeFocus();
+    Q_EMIT changed();
+    // If the page has moved on to the next request, that one is already being fetched.
+    if (m_detail.shownId() == shown)
+        m_detail.refresh();
 }
 
 void RequestActions::openDecision(QDialog *dialog)
 {
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     m_decision = dialog;
-    dialog->open();
-}
-
-void RequestActions::withdraw(const api::AccessRequest &request)
-{
-    const auto action = [this, id = request.id, key = client::makeIdempotencyKey()](
-                            QObject *context, const client::ResponseCallback<void> &done) {
-        m_session.requests().cancel(
-            id, key, context, [this, done](const ApiResult<api::AccessRequest> &response) {
-                if (!response)
-                    return done(client::apiFailure(response));
-                m_detail.take(*response);
-                showAndFollow(*response, isInSetOfChanges(*response) ? tr("Set withdrawn.")
-                                                                     : tr("Request withdrawn."));
-                done({});
-            });
-    };
-    auto *dialog = new ConfirmDialog(
-        {.title =
-             isInSetOfChanges(request) ? tr("Withdraw this set?") : tr("Withdraw this request?"),
-         .what = withdrawalEffectText(request).arg(oneLine(request.shownName().left(400))),
-         .action = isInSetOfChanges(request) ? tr("&Withdraw set") : tr("&Withdraw request")},
-        action, m_page.window());
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    // Refresh even after Cancel, because the call may have succeeded although its response was
-    // lost.
-    connect(dialog, &QDialog::finished, this, &RequestActions::refresh);
     dialog->open();
 }
 
@@ -531,28 +484,6 @@ void RequestActions::showSent(const api::AccessRequest &request)
     Q_EMIT changed();
 }
 
-void RequestActions::openEmergency(const api::AccessRequest &request)
-{
-    if (isInSetOfChanges(request) && request.isPending())
-        return actOnSet(true);
-    auto *dialog = new EmergencyDialog(m_session, request, m_page.window(), m_projectName);
-    connect(dialog, &EmergencyDialog::approved, this, [this, request](const auto &updated) {
-        if (hasFailed(updated))
-            return showAndFollow(updated, {});
-        m_watch.follow(request);
-    });
-    connect(dialog, &QDialog::accepted, this, [this, request] {
-        if (!request.emergency)
-            return;
-        Q_EMIT decided(request);
-        m_page.showNotice({.text = tr("Review closed."), .stay = Notice::Stay::UntilReplaced});
-    });
-    // Refresh even after Cancel, because the call may have succeeded although its response was
-    // lost.
-    connect(dialog, &QDialog::finished, this, &RequestActions::refresh);
-    openDecision(dialog);
-}
-
 void RequestActions::comment(const api::AccessRequest &request)
 {
     auto *dialog = new CommentDialog(m_session, request, m_page.window());
@@ -577,9 +508,9 @@ void RequestActions::showAndFollow(const api::AccessRequest &request, const QStr
 }
 
 void RequestActions::showAndFollow(const std::vector<api::AccessRequest> &requests,
-                                   TextOfSeveral textOf)
+                                   const TextOfSeveral &textOf)
 {
-    if (isInSetOfChanges(requests.back()))
+    if (requests.size() == 1 || isInSetOfChanges(requests.back()))
         return showAndFollow(requests.back(), textOf(requests));
     for (const api::AccessRequest &request : requests)
         m_watch.follow(request);

@@ -3,7 +3,6 @@
 #pragma once
 
 #include "console/pages/page.h"
-#include "console/requests/decide/decide_request_dialog.h"
 #include "console/requests/inbox/request_detail.h"
 #include "console/requests/inbox/request_watch.h"
 #include "console/requests/submit/submit_request_dialog.h"
@@ -35,7 +34,6 @@ public:
     /// True while a dialog asks for a decision.
     [[nodiscard]] bool isDeciding() const { return m_decision && m_decision->isVisible(); }
 
-    void decideSeveral(const std::vector<api::AccessRequest> &requests, api::Decision decision);
     void openSubmit(SubmitRequestDialog *dialog);
     /// Opens the form for undoing a change. If it's one of a set's `members`, the form covers the
     /// whole set, because its secrets may only work together.
@@ -47,15 +45,17 @@ Q_SIGNALS:
     void sent(const sb::api::AccessRequest &request);
     void decided(const sb::api::AccessRequest &request);
     void decidedSeveral();
-    /// The user wants to see the requests of the batch one by one.
+    /// The user wants to see the requests of a group or set one by one.
     void eachWanted();
 
 private:
     /// What must be available for an action to be enabled. Server requires a signed-in, online
     /// session. Vote additionally waits for the pause that `settle` starts.
     enum class Needs { Nothing, Server, Vote };
-    /// A Menu action has no button in the footer.
-    enum class Placement { Menu, Link, Button, Main };
+    /// A Key action only has a shortcut. A Menu action is also in the menu, but not in the footer.
+    enum class Placement { Key, Menu, Link, Button, Main };
+
+    using Run = std::function<void(const api::AccessRequest &)>;
 
     struct Offer
     {
@@ -64,13 +64,13 @@ private:
         /// Its tool tip.
         QString what = {};
         QKeySequence key = {};
-        std::function<void(const api::AccessRequest &)> run = {};
+        Run run = {};
         bool isShown = false;
         Needs needs = Needs::Server;
         Placement placement = Placement::Button;
     };
 
-    using TextOfSeveral = QString (*)(const std::vector<api::AccessRequest> &);
+    using TextOfSeveral = std::function<QString(const std::vector<api::AccessRequest> &)>;
 
     /// Returns all actions in their current state for the displayed request, in footer order.
     [[nodiscard]] std::vector<Offer> offers();
@@ -80,15 +80,10 @@ private:
     [[nodiscard]] bool isEnabled(const Offer &offer) const;
     void showFooter();
 
-    /// Opens the decision dialog for the request, or for its whole set or batch if it represents
-    /// one.
-    void decide(DecideRequestDialog::Decision decision, const api::AccessRequest &request);
-    void openBatch(const std::vector<api::AccessRequest> &requests, api::Decision decision);
-    /// Rejects the shown set of changes, or gives it emergency approval.
-    void actOnSet(bool isEmergency);
-    void openEmergency(const api::AccessRequest &request);
+    /// Returns an action that opens the decision dialog for what the detail pane shows.
+    [[nodiscard]] Run deciding(api::DecisionAction action, bool addsSimilar = false);
+    void showDecided(api::DecisionAction action, const std::vector<api::AccessRequest> &requests);
     void comment(const api::AccessRequest &request);
-    void withdraw(const api::AccessRequest &request);
     void endAccess(const api::AccessRequest &request);
     void confirmRemoval(const api::AccessRequest &request);
     void undoOnly(const api::AccessRequest &change);
@@ -104,7 +99,8 @@ private:
     void refresh();
 
     /// Shows what the user did with the requests, and then follows their progress.
-    void showAndFollow(const std::vector<api::AccessRequest> &requests, TextOfSeveral textOf);
+    void showAndFollow(const std::vector<api::AccessRequest> &requests,
+                       const TextOfSeveral &textOf);
     /// Shows what the user did, and then follows the request's progress.
     void showAndFollow(const api::AccessRequest &request, const QString &text);
     void showNoticeForSeveral();
@@ -130,7 +126,7 @@ private:
     RequestWatch m_watch;
     /// The requests that the user most recently decided or created together.
     std::vector<api::AccessRequest> m_several;
-    TextOfSeveral m_textOfSeveral = nullptr;
+    TextOfSeveral m_textOfSeveral;
     QPointer<QDialog> m_decision;
     client::CallSlot m_repeatRevealCall{this};
     QUuid m_awaitedRepeatReveal;

@@ -1,8 +1,8 @@
 #include "console/requests/inbox/request_detail.h"
 
-#include "console/requests/text/batch_text.h"
 #include "console/requests/text/decision_text.h"
 #include "console/requests/text/explanation_text.h"
+#include "console/requests/text/request_words.h"
 #include "console/requests/text/timeline_text.h"
 #include "console/requests/view/set_members.h"
 #include "console/session/error_text.h"
@@ -478,7 +478,7 @@ void RequestDetail::renderNext()
     if (m_request.set && isInSet(m_request) && m_request.set->counts.pending > 0)
         next = nextStepOfSet(*m_request.set, m_members);
     else if (isBatch() && !isSet())
-        next = effectOfVotes(m_batch.requests, api::Decision::Approve);
+        next = effectOfVotes(m_batch.requests);
     else if (hasArrived() && m_request.isPending() && m_request.mayDecide)
         next = approvalEffect(m_request);
     else if (m_request.isPending() && !m_request.progressText.isEmpty())

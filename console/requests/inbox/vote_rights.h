@@ -1,4 +1,4 @@
-// Works out which decisions to offer in the footer for a request, a batch or a set.
+// Works out which decisions to offer in the footer for a request, similar requests or a set.
 #pragma once
 
 #include "console/requests/inbox/request_detail.h"
@@ -12,10 +12,12 @@ struct VoteRights
     std::size_t votes = 0;
     bool mayReject = false;
     bool mayUseEmergency = false;
+    bool mayReview = false;
+    bool mayWithdraw = false;
 };
 
-/// Returns the user's rights for what `detail` shows. For a set of changes, there are none until
+/// Returns the user's rights for what `detail` shows. For a set, there are none until
 /// its members have loaded.
-[[nodiscard]] VoteRights rightsIn(const RequestDetail &detail);
+[[nodiscard]] VoteRights rightsIn(const RequestDetail &detail, const QUuid &user);
 
 } // namespace sb::console

@@ -3,7 +3,7 @@
 #include "console/locks/plain_question.h"
 #include "console/requests/fields/value_question.h"
 #include "console/requests/submit/saved_draft.h"
-#include "console/requests/text/batch_text.h"
+#include "console/requests/text/request_words.h"
 #include "console/requests/text/set_text.h"
 #include "console/style/time_text.h"
 #include "console/style/tr.h"

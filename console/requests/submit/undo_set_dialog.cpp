@@ -2,7 +2,7 @@
 
 #include "console/requests/fields/key_card.h"
 #include "console/requests/submit/set_again.h"
-#include "console/requests/text/batch_text.h"
+#include "console/requests/text/request_words.h"
 #include "console/requests/view/set_members.h"
 #include "console/session/error_text.h"
 #include "console/style/text_style.h"

@@ -10,10 +10,62 @@
 #include "shared/api/request_text.h"
 #include "shared/lock/kept_orders.h"
 
+#include <algorithm>
+
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
 using api::AccessRequest;
+
+namespace {
+
+template <typename IsSo> int howMany(const std::vector<AccessRequest> &requests, IsSo isSo)
+{
+    return static_cast<int>(std::count_if(requests.begin(), requests.end(), isSo));
+}
+
+QString requestCountText(std::size_t count)
+{
+    return counted(static_cast<int>(count), tr("request"), tr("requests"));
+}
+
+/// Summarizes the progress of the requests.
+QString nextStepsText(const std::vector<AccessRequest> &requests)
+{
+    if (const AccessRequest &latest = requests.back(); latest.set && latest.isPatch())
+        return progressOfSet(*latest.set);
+    const auto withStatus = [&](api::RequestStatus status) {
+        return howMany(requests, [status](const auto &each) { return each.status == status; });
+    };
+    const int executed = withStatus(api::RequestStatus::Executed);
+    const int approved = withStatus(api::RequestStatus::Approved);
+    const int waiting = withStatus(api::RequestStatus::Pending);
+    QStringList sentences;
+    const auto add = [&](int count, const QString &one, const QString &many) {
+        if (count > 0)
+            sentences.append(counted(count, one, many));
+    };
+    const int unconfirmed = howMany(requests, lacksReceipt);
+    add(executed - unconfirmed, tr("completed."), tr("completed."));
+    add(unconfirmed, tr("has not been confirmed by the agent."),
+        tr("have not been confirmed by the agent."));
+    add(howMany(requests, [](const auto &each) { return !each.note.isEmpty(); }),
+        tr("has a note from the agent."), tr("have a note from the agent."));
+    add(approved, tr("is ready for an agent."), tr("are ready for an agent."));
+    add(waiting, tr("is waiting for approval."), tr("are waiting for approval."));
+    add(static_cast<int>(requests.size()) - executed - approved - waiting, tr("did not succeed."),
+        tr("did not succeed."));
+    return sentences.join(u' ');
+}
+
+/// Appends the reason for the first failure, if there is one.
+QString withFailure(const QString &text, const std::vector<AccessRequest> &requests)
+{
+    const auto failed = std::ranges::find_if(requests, hasFailed);
+    return failed == requests.end() ? text : u"%1 %2"_s.arg(text, failureNotice(*failed));
+}
+
+} // namespace
 
 QString progressOf(const AccessRequest &request)
 {
@@ -48,11 +100,19 @@ QString approvalEffect(const AccessRequest &request)
                                    : tr("More approvals are needed after yours.");
 }
 
-QString emergencyApprovalEffect(const AccessRequest &request)
+QString effectOfVotes(const std::vector<AccessRequest> &requests)
 {
-    return tr("%1 Your approval will take effect immediately, without waiting for the remaining "
-              "votes. An approver must review it afterwards.")
-        .arg(progressOf(request));
+    const int last = howMany(requests, isLastApproval);
+    const int others = static_cast<int>(requests.size()) - last;
+    QStringList sentences;
+    if (last > 0)
+        sentences.append(tr("If you approve, %1 will be fully approved and run by an agent.")
+                             .arg(counted(last, tr("request"), tr("requests"))));
+    if (others > 0)
+        sentences.append(
+            tr("%1 more approvals after yours.")
+                .arg(counted(others, tr("request will need"), tr("requests will need"))));
+    return sentences.join(u' ');
 }
 
 bool hasFailed(const AccessRequest &request)
@@ -66,14 +126,30 @@ QString failureNotice(const AccessRequest &request)
         .arg(oneLine(request.shownName().left(160)), progressOf(request));
 }
 
-QString decisionNotice(const AccessRequest &request)
+QString decisionNotice(api::DecisionAction action, const std::vector<AccessRequest> &requests)
 {
-    if (hasFailed(request))
-        return failureNotice(request);
-    const QString secret = oneLine(request.shownName().left(160));
-    if (request.status == api::RequestStatus::Rejected)
-        return tr("Rejected the request for %1. The requester will see your reason.").arg(secret);
-    return tr("Approved the request for %1. %2").arg(secret, progressOf(request));
+    using api::DecisionAction;
+    const AccessRequest &last = requests.back();
+    const bool isOne = requests.size() == 1;
+    const bool isSet = isInSetOfChanges(last);
+    const QString some = isOne ? tr("the request for %1").arg(oneLine(last.shownName().left(160)))
+                               : requestCountText(requests.size());
+    if (action == DecisionAction::Review)
+        return isOne ? tr("Review closed.") : tr("Closed %1 reviews.").arg(requests.size());
+    if (action == DecisionAction::Withdraw)
+        return tr("Withdrew %1.").arg(isSet ? tr("the set") : some);
+    if (action == DecisionAction::Reject)
+        return tr("Rejected %1. The requester will see your reason.")
+            .arg(isSet ? tr("the set") : some);
+    const QString next = isOne && !isSet ? progressOf(last) : nextStepsText(requests);
+    return withFailure(tr("Approved %1. %2").arg(some, next), requests);
+}
+
+QString noticeOfSubmissions(const std::vector<AccessRequest> &requests)
+{
+    return withFailure(
+        tr("Created %1. %2").arg(requestCountText(requests.size()), nextStepsText(requests)),
+        requests);
 }
 
 QString submissionNotice(const AccessRequest &request)
@@ -118,28 +194,6 @@ ProgressText progressText(const AccessRequest &request, bool isOwn)
                               request.status == Status::Rejected ||
                               request.status == Status::Expired;
     return {text, hasGoneWrong ? Tone::Bad : Tone::Info};
-}
-
-QString withdrawalEffectText(const api::AccessRequest &request)
-{
-    if (isInSetOfChanges(request))
-        return request.isPending()
-                   ? tr("The whole set with %1 will be closed and can no longer be approved. Its "
-                        "new values will be deleted from the server.")
-                   : tr("The set with %1 is already approved. If no agent has fetched any of its "
-                        "values yet, nothing will be written.");
-    if (request.isPending())
-        return request.isPatch()
-                   ? tr("The request for %1 will be closed and can no longer be approved. Its new "
-                        "values will be deleted from the server.")
-                   : tr("The request for %1 will be closed and can no longer be approved.");
-    if (api::createsDatabaseUser(request))
-        return tr("The request for %1 is already approved. If you have not revealed its database "
-                  "user yet, the user will be removed.");
-    return request.isPatch() ? tr("The request for %1 is already approved. If no agent has fetched "
-                                  "a value yet, nothing will be written.")
-                             : tr("The request for %1 is already approved. If you have not "
-                                  "revealed a value yet, the values will be deleted.");
 }
 
 } // namespace sb::console

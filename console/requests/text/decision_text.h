@@ -2,7 +2,7 @@
 #pragma once
 
 #include "console/style/colours.h"
-#include "shared/api/access_request.h"
+#include "shared/api/decision.h"
 
 namespace sb::console {
 
@@ -13,15 +13,18 @@ namespace sb::console {
 [[nodiscard]] bool isLastApproval(const api::AccessRequest &request);
 /// Describes what one more approval of the pending request would do.
 [[nodiscard]] QString approvalEffect(const api::AccessRequest &request);
-/// Like approvalEffect(), for an emergency approval.
-[[nodiscard]] QString emergencyApprovalEffect(const api::AccessRequest &request);
+/// Like approvalEffect(), for similar requests.
+[[nodiscard]] QString effectOfVotes(const std::vector<api::AccessRequest> &requests);
 /// Even the response to a vote or submission can be a failure, if the change would have overwritten
 /// a newer value.
 [[nodiscard]] bool hasFailed(const api::AccessRequest &request);
 /// Says why a request failed.
 [[nodiscard]] QString failureNotice(const api::AccessRequest &request);
-/// Describes the user's decision and what happens next. `request` is the server's response.
-[[nodiscard]] QString decisionNotice(const api::AccessRequest &request);
+/// These describe what the user just did and what happens next. `requests` are as the server last
+/// returned them.
+[[nodiscard]] QString decisionNotice(api::DecisionAction action,
+                                     const std::vector<api::AccessRequest> &requests);
+[[nodiscard]] QString noticeOfSubmissions(const std::vector<api::AccessRequest> &requests);
 /// States what happens with a request that the user has just sent.
 [[nodiscard]] QString submissionNotice(const api::AccessRequest &request);
 
@@ -33,7 +36,5 @@ struct ProgressText
 
 /// States what has become of a request since the user sent or approved it.
 [[nodiscard]] ProgressText progressText(const api::AccessRequest &request, bool isOwn);
-/// States what withdrawing the request does. `%1` stands for the secret's name.
-[[nodiscard]] QString withdrawalEffectText(const api::AccessRequest &request);
 
 } // namespace sb::console

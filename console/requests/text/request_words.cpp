@@ -17,6 +17,8 @@
 
 #include <algorithm>
 
+#include <QSet>
+
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
@@ -299,6 +301,58 @@ QString approverText(const api::Approval &vote)
 {
     const QString person = core::personText(vote.approverName, vote.approverEmail);
     return person.isEmpty() ? core::toText(vote.approverId) : person;
+}
+
+QString actionOfBatch(const std::vector<AccessRequest> &requests)
+{
+    if (const auto &set = requests.front().set)
+        return oneLine(set->action);
+    QSet<QString> places;
+    for (const AccessRequest &request : requests)
+        places.insert(summaryOf(request).place);
+    const auto changes = std::ranges::count_if(requests, &AccessRequest::isPatch);
+    return (changes == 0                              ? tr("read %1")
+            : std::cmp_less(changes, requests.size()) ? tr("read or change %1")
+                                                      : tr("change %1"))
+        .arg(counted(static_cast<int>(places.size()), tr("secret"), tr("secrets")));
+}
+
+QString environmentOf(const AccessRequest &request, const NameOf &projectName)
+{
+    const QString project = projectText(request, projectName);
+    const QString environment = request.environment.value_or(QString());
+    if (project.isEmpty())
+        return environment;
+    return u"%1/%2"_s.arg(project == core::toText(*request.projectId) ? u"…"_s : project,
+                          environment);
+}
+
+QString placeOfBatch(const AccessRequest &first, const NameOf &projectName)
+{
+    return oneLine(first.environment.value_or(QString()).isEmpty()
+                       ? storeText(first)
+                       : environmentOf(first, projectName));
+}
+
+QStringList reasonsOf(const std::vector<AccessRequest> &requests)
+{
+    QStringList reasons;
+    for (const AccessRequest &request : requests)
+        reasons.append(request.justification);
+    reasons.removeDuplicates();
+    return reasons;
+}
+
+QString someSecretsText(const QStringList &paths)
+{
+    constexpr qsizetype maxNamed = 3;
+    QStringList named = paths.mid(0, maxNamed);
+    for (QString &path : named)
+        path = oneLine(path.right(60));
+    return paths.size() > maxNamed
+               ? tr("%1 and %2 more")
+                     .arg(named.join(u", "_s), QString::number(paths.size() - maxNamed))
+               : named.join(u", "_s);
 }
 
 } // namespace sb::console

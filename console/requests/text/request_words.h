@@ -80,5 +80,15 @@ struct ShownStatus
 [[nodiscard]] QString authorText(const api::Comment &comment);
 /// Returns only the name, or the email address if the name could be mistaken for one.
 [[nodiscard]] QString requesterNameText(const api::AccessRequest &request);
+/// Returns e.g. `change 10 secrets`.
+[[nodiscard]] QString actionOfBatch(const std::vector<api::AccessRequest> &requests);
+/// Returns e.g. `shop/staging`.
+[[nodiscard]] QString environmentOf(const api::AccessRequest &request, const NameOf &projectName);
+/// Like environmentOf(), but names the store for a set that has no environment.
+[[nodiscard]] QString placeOfBatch(const api::AccessRequest &first, const NameOf &projectName);
+/// Returns the requests' distinct reasons.
+[[nodiscard]] QStringList reasonsOf(const std::vector<api::AccessRequest> &requests);
+/// Lists the first few paths, followed by a count of the rest.
+[[nodiscard]] QString someSecretsText(const QStringList &paths);
 
 } // namespace sb::console

@@ -1,6 +1,5 @@
 #include "console/requests/text/set_text.h"
 
-#include "console/requests/text/batch_text.h"
 #include "console/requests/text/decision_text.h"
 #include "console/style/text_style.h"
 #include "console/style/tr.h"

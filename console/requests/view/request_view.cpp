@@ -1,9 +1,7 @@
 #include "console/requests/view/request_view.h"
 
 #include "console/locks/known_locks.h"
-#include "console/requests/text/batch_text.h"
 #include "console/requests/view/set_members.h"
-#include "console/requests/view/vote_parts.h"
 #include "console/style/time_text.h"
 #include "console/style/tr.h"
 #include "console/texts/key_text.h"
@@ -113,63 +111,9 @@ CardLine lineOfKey(const AccessRequest &request, const QString &key, const api::
     return line;
 }
 
-std::vector<CardLine> linesOfKeys(const AccessRequest &request)
-{
-    if (api::createsDatabaseUser(request))
-        return {};
-    const api::KeyChanges changes = request.keyChanges.value_or(api::KeyChanges());
-    QHash<QString, const api::KeyChange *> known;
-    QStringList keys;
-    for (const api::KeyChange &change : changes.keys) {
-        known.insert(change.keyName, &change);
-        keys.append(change.keyName);
-    }
-    keys += request.targetKeys;
-    keys.removeDuplicates();
-    // Put the keys that need review first, because a long list is collapsed.
-    QSet<QString> withProblem;
-    for (const api::ValueChecks checks = request.valueChecks.value_or(api::ValueChecks());
-         const api::ValueFinding &finding : checks.findings) {
-        if (finding.isProblem())
-            withProblem.insert(finding.keyName);
-    }
-    const auto rank = [&](const QString &key) {
-        const api::KeyChange *change = known.value(key);
-        if ((change && change->isSuspicious) || withProblem.contains(key))
-            return 0;
-        return request.removedKeys.contains(key) ||
-                       (change && change->state == api::KeyState::Removed)
-                   ? 1
-                   : 2;
-    };
-    std::stable_sort(keys.begin(), keys.end(), [&](const QString &left, const QString &right) {
-        return rank(left) < rank(right);
-    });
-    std::vector<CardLine> lines;
-    if (request.targetKeys.isEmpty())
-        lines.push_back({.text = Sentence().add(api::factsOf(request.targetProviderType).hasValueKey
-                                                    ? tr("The whole value")
-                                                    : tr("All keys in the secret"),
-                                                Emphasis::Bold)});
-    for (const QString &key : std::as_const(keys))
-        lines.push_back(lineOfKey(request, key, known.value(key)));
-    return lines;
-}
-
 CardLine labelledLine(const QString &label, const QString &text)
 {
     return {.name = label, .lead = label, .text = oneLine(text)};
-}
-
-/// The caption includes the email address, because some people can choose their name.
-CardLine lineOfReason(const AccessRequest &request, const QString &reason)
-{
-    const QString name = requesterNameText(request);
-    const QString address = requesterText(request).sliced(name.size());
-    return {.name = tr("Reason"),
-            .text = reason.isEmpty() ? Sentence().add(tr("None"), Emphasis::Muted)
-                                     : Sentence(excerptOf(reason)),
-            .caption = tr("%1's reason").arg(oneLine(name)) + oneLine(address)};
 }
 
 /// Returns the full version of a long text, for display below the keys. Only an excerpt is shown
@@ -226,6 +170,77 @@ QString undoRemark(const AccessRequest &request)
     return version.isEmpty() ? QString() : tr("Back to version %1").arg(version);
 }
 
+std::vector<Chip> chipsOfSet(const AccessRequest &member, const api::RequestSet &set)
+{
+    std::vector<Chip> chips;
+    if (member.isProduction())
+        chips.push_back({tr("Production"), Tone::Production});
+    if (member.isPatch() && (set.counts.pending == 0 || !set.isFull()))
+        chips.push_back({statusOfSet(set).text, statusOfSet(set).tone});
+    return chips;
+}
+
+Sentence greyLineOfSet(const AccessRequest &member, const api::RequestSet &set)
+{
+    return Sentence(tr("Set of %1").arg(set.size))
+        .addItem(tr("Requested %1").arg(relativeText(member.createdAt)));
+}
+
+} // namespace
+
+CardLine lineOfReason(const AccessRequest &request, const QString &reason)
+{
+    const QString name = requesterNameText(request);
+    const QString address = requesterText(request).sliced(name.size());
+    return {.name = tr("Reason"),
+            .text = reason.isEmpty() ? Sentence().add(tr("None"), Emphasis::Muted)
+                                     : Sentence(excerptOf(reason)),
+            .caption = tr("%1's reason").arg(oneLine(name)) + oneLine(address)};
+}
+
+std::vector<CardLine> linesOfKeys(const AccessRequest &request)
+{
+    if (api::createsDatabaseUser(request))
+        return {};
+    const api::KeyChanges changes = request.keyChanges.value_or(api::KeyChanges());
+    QHash<QString, const api::KeyChange *> known;
+    QStringList keys;
+    for (const api::KeyChange &change : changes.keys) {
+        known.insert(change.keyName, &change);
+        keys.append(change.keyName);
+    }
+    keys += request.targetKeys;
+    keys.removeDuplicates();
+    // Put the keys that need review first, because a long list is collapsed.
+    QSet<QString> withProblem;
+    for (const api::ValueChecks checks = request.valueChecks.value_or(api::ValueChecks());
+         const api::ValueFinding &finding : checks.findings) {
+        if (finding.isProblem())
+            withProblem.insert(finding.keyName);
+    }
+    const auto rank = [&](const QString &key) {
+        const api::KeyChange *change = known.value(key);
+        if ((change && change->isSuspicious) || withProblem.contains(key))
+            return 0;
+        return request.removedKeys.contains(key) ||
+                       (change && change->state == api::KeyState::Removed)
+                   ? 1
+                   : 2;
+    };
+    std::stable_sort(keys.begin(), keys.end(), [&](const QString &left, const QString &right) {
+        return rank(left) < rank(right);
+    });
+    std::vector<CardLine> lines;
+    if (request.targetKeys.isEmpty())
+        lines.push_back({.text = Sentence().add(api::factsOf(request.targetProviderType).hasValueKey
+                                                    ? tr("The whole value")
+                                                    : tr("All keys in the secret"),
+                                                Emphasis::Bold)});
+    for (const QString &key : std::as_const(keys))
+        lines.push_back(lineOfKey(request, key, known.value(key)));
+    return lines;
+}
+
 std::vector<CardLine> linesBelowKeys(const AccessRequest &request)
 {
     const Fact protection = lockFact(lock::shownLocationOf(request), request.isSigned());
@@ -258,27 +273,8 @@ std::vector<CardLine> linesBelowKeys(const AccessRequest &request)
         lines.push_back(std::move(line));
     }
     lines.push_back(labelledLine(tr("Other users"), request.foldedUsersText));
-    std::ranges::move(linesOfQuotes(request), std::back_inserter(lines));
     return lines;
 }
-
-std::vector<Chip> chipsOfSet(const AccessRequest &member, const api::RequestSet &set)
-{
-    std::vector<Chip> chips;
-    if (member.isProduction())
-        chips.push_back({tr("Production"), Tone::Production});
-    if (member.isPatch() && (set.counts.pending == 0 || !set.isFull()))
-        chips.push_back({statusOfSet(set).text, statusOfSet(set).tone});
-    return chips;
-}
-
-Sentence greyLineOfSet(const AccessRequest &member, const api::RequestSet &set)
-{
-    return Sentence(tr("Set of %1").arg(set.size))
-        .addItem(tr("Requested %1").arg(relativeText(member.createdAt)));
-}
-
-} // namespace
 
 void showHeadline(Headline &headline, const AccessRequest &request, const NameOf &projectName,
                   const std::function<void()> &openSecret)
@@ -342,7 +338,9 @@ void RequestView::setRequest(const AccessRequest &request)
         m_card->setLines({}, {});
     } else {
         m_reason->setLines({}, {lineOfReason(request, request.justification)});
-        m_card->setLines(linesOfKeys(request), linesBelowKeys(request));
+        std::vector<CardLine> rest = linesBelowKeys(request);
+        std::ranges::move(linesOfQuotes(request), std::back_inserter(rest));
+        m_card->setLines(linesOfKeys(request), std::move(rest));
     }
 }
 
@@ -384,37 +382,6 @@ void RequestView::showReasons(const std::vector<AccessRequest> &requests,
     const QString allReasons = reasons.join(u'\n');
     m_reason->setLines({}, {lineOfReason(requests.front(), allReasons)});
     m_card->setLines(items, {lineOfFullText(tr("Full reason"), allReasons)});
-}
-
-RequestBrief::RequestBrief(const NameOf &projectName, QWidget *parent)
-    : LimitedArea(console::tr("Request"), new QWidget, parent), m_projectName(projectName),
-      m_headline(new Headline(console::tr("Request"), TextRole::Strong, widget())),
-      m_view(new RequestView(widget()))
-{
-    setObjectName(u"facts"_s);
-    m_view->card().setUnfolded(true);
-    auto *column = new QVBoxLayout(widget());
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(spacing::one);
-    column->addWidget(m_headline);
-    column->addWidget(m_view);
-    column->addStretch(1);
-}
-
-void RequestBrief::setRequest(const AccessRequest &request)
-{
-    showHeadline(*m_headline, request, m_projectName);
-    m_view->setRequest(request);
-}
-
-QWidget *RequestBrief::changedPart(const AccessRequest &before, const AccessRequest &now)
-{
-    if (hasNewComment(before, now))
-        return &m_view->comment();
-    if (hasNewWarning(before, now) && !m_view->warnings().isHidden())
-        return &m_view->warnings();
-    return hasNewWarning(before, now) || hasNewValueProblem(before, now) ? &m_view->card()
-                                                                         : nullptr;
 }
 
 } // namespace sb::console

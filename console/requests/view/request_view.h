@@ -7,7 +7,6 @@
 #include "console/requests/text/set_text.h"
 #include "console/requests/view/warning_notes.h"
 #include "console/widgets/banner.h"
-#include "console/widgets/fact_area.h"
 
 namespace sb::console {
 
@@ -16,6 +15,12 @@ namespace sb::console {
 void showHeadline(Headline &headline, const api::AccessRequest &request, const NameOf &projectName,
                   const std::function<void()> &openSecret = {});
 void showHeadlineOfBatch(Headline &headline, const RequestBatch &batch, const NameOf &projectName);
+
+/// The caption includes the email address, because some people can choose their name.
+[[nodiscard]] CardLine lineOfReason(const api::AccessRequest &request, const QString &reason);
+/// These return the key table, and the facts that follow it.
+[[nodiscard]] std::vector<CardLine> linesOfKeys(const api::AccessRequest &request);
+[[nodiscard]] std::vector<CardLine> linesBelowKeys(const api::AccessRequest &request);
 
 class RequestView final : public QWidget
 {
@@ -29,10 +34,6 @@ public:
     void showBatch(const RequestBatch &batch);
     /// Shows the reason, warnings and comments of all members, but doesn't list them.
     void showSet(const SetMembers &members);
-
-    [[nodiscard]] QWidget &warnings() { return *m_warnings; }
-
-    [[nodiscard]] Banner &comment() { return *m_comment; }
 
     [[nodiscard]] Card &card() { return *m_card; }
 
@@ -52,25 +53,6 @@ private:
     Banner *m_comment;
     Card *m_card;
     bool m_linksToOtherRequest = false;
-};
-
-/// A request's headline and details, for use in a dialog. All of its keys are listed without
-/// collapsing, because the user is about to decide.
-class RequestBrief final : public LimitedArea
-{
-public:
-    RequestBrief(const NameOf &projectName, QWidget *parent);
-
-    void setRequest(const api::AccessRequest &request);
-    /// Returns the widget that shows a new comment, warning or value problem, or null if nothing is
-    /// new.
-    [[nodiscard]] QWidget *changedPart(const api::AccessRequest &before,
-                                       const api::AccessRequest &now);
-
-private:
-    NameOf m_projectName;
-    Headline *m_headline;
-    RequestView *m_view;
 };
 
 } // namespace sb::console

@@ -1,6 +1,6 @@
 #include "console/requests/view/warning_notes.h"
 
-#include "console/requests/text/batch_text.h"
+#include "console/requests/text/request_words.h"
 #include "console/style/text_style.h"
 #include "console/style/tr.h"
 #include "console/texts/key_text.h"

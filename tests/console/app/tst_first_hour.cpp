@@ -1,7 +1,7 @@
 // From an empty server to a colleague's approved change. The store is our fake of Vault, unless
 // tests/stores/test_first_hour.py names a real OpenBao. SB_TEST_PICTURES is a folder for pictures.
 #include "console/agents/create_agent_dialog.h"
-#include "console/requests/decide/decide_request_dialog.h"
+#include "console/requests/decide/decision_dialog.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/chip_clicks.h"
 #include "tests/console/support/detail_reader.h"
@@ -180,7 +180,7 @@ private Q_SLOTS:
         QTRY_VERIFY(approve->isVisible() && approve->isEnabled());
         keepPicture(&fixture.window(), u"6-inbox"_s);
         clickOn(inbox, u"approve"_s);
-        auto *vote = fixture.dialog<console::DecideRequestDialog>();
+        auto *vote = fixture.dialog<console::DecisionDialog>();
         QTRY_VERIFY(ConsoleFixture::child<QPushButton>(vote, u"send"_s)->isEnabled());
         clickOn(vote, u"send"_s);
         const QByteArray executed =

@@ -126,7 +126,7 @@ private Q_SLOTS:
         auto *withdraw = ConsoleFixture::child<QPushButton>(page, u"withdraw"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return withdraw->isVisible(); }));
         ConsoleFixture::click(withdraw);
-        auto *confirm = fixture.dialog<console::ConfirmDialog>();
+        auto *confirm = fixture.dialog<console::FormDialog>();
         clickOn(confirm, u"send"_s);
         test::waitUntilClosed(confirm);
         QCOMPARE(fixture.broker.value("SELECT status FROM access_requests"), u"cancelled"_s);

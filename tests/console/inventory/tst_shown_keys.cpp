@@ -1,6 +1,5 @@
 // What a request does to the keys of its secret: in its form, its details and the approve dialog.
-#include "console/requests/decide/decide_batch_dialog.h"
-#include "console/requests/decide/emergency_dialog.h"
+#include "console/requests/decide/decision_dialog.h"
 #include "console/requests/inbox/inbox_page.h"
 #include "console/requests/submit/submit_request_dialog.h"
 #include "console/requests/submit/undo_dialog.h"
@@ -95,7 +94,7 @@ private Q_SLOTS:
         QTRY_VERIFY(factIn(inbox, u"Key check"_s).contains(u"not known yet"_s));
         QCOMPARE(test::cardIn(inbox), u"OLD, remove\nDB_PASWORD\nDB_USER"_s);
         clickOn(inbox, u"approve"_s);
-        auto *dialog = fixture.dialog<console::DecideRequestDialog>();
+        auto *dialog = fixture.dialog<console::DecisionDialog>();
         test::settle(fixture.session());
         QCOMPARE(test::cardIn(dialog), test::cardIn(inbox));
         // Neither view may depend on an event.
@@ -109,34 +108,6 @@ private Q_SLOTS:
                         ->text()
                         .contains(u"Check the spelling"_s));
         }
-    }
-
-    void emergencyAndBatchDialogsUpdateAfterKeyCheck()
-    {
-        ConsoleFixture fixture;
-        fixture.broker.sql(R"(INSERT INTO projects (name) VALUES ('shop');
-            INSERT INTO environments (project_id, name, type) SELECT id, 'test', 'dev' FROM projects;
-            INSERT INTO environment_targets (environment_id, provider_type, secret_ref_prefix)
-            SELECT id, 'vault', 'shop/' FROM environments)");
-        test::PlayedVault vault = shopIn(fixture);
-        const QString id = vault.submit(database, R"({"key_values":{"DB_PASWORD":"v"}})");
-        fixture.signIn(u"approver"_s);
-        auto *inbox = fixture.page<console::InboxPage>(u"inbox"_s);
-        QTRY_VERIFY(factIn(inbox, u"Key check"_s).contains(u"not known yet"_s));
-        const api::AccessRequest request = inbox->detail().request();
-        console::EmergencyDialog emergency(fixture.session(), request);
-        console::DecideBatchDialog several(fixture.session(), {request}, api::Decision::Approve,
-                                           [](const QUuid &) { return u"shop"_s; });
-        emergency.show();
-        several.show();
-        test::settle(fixture.session());
-        const auto *warnings = ConsoleFixture::child<QLabel>(&several, u"warnings-"_s + id);
-        QVERIFY(!warnings->text().contains(misspelt));
-        const QSignalBlocker noEvents(fixture.session());
-        QCOMPARE(vault.work(), 1);
-        QVERIFY(ConsoleFixture::waitFor([&] { return warnings->text().contains(misspelt); }));
-        QVERIFY(ConsoleFixture::waitFor(
-            [&] { return test::cardIn(&emergency) == QString(misspelt).replace(u':', u','); }));
     }
 
     void autoApprovedUndoOverwritesNewerChangeAfterWarning()

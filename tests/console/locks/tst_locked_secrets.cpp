@@ -6,10 +6,9 @@
 #include "console/locks/known_locks.h"
 #include "console/locks/locks_dialog.h"
 #include "console/locks/signing_key.h"
-#include "console/requests/decide/emergency_dialog.h"
+#include "console/requests/decide/decision_dialog.h"
 #include "console/requests/inbox/request_watch.h"
 #include "console/requests/submit/asked_value_dialogs.h"
-#include "console/requests/text/batch_text.h"
 #include "console/requests/text/decision_text.h"
 #include "console/style/time_text.h"
 #include "console/texts/secret_text.h"
@@ -33,7 +32,7 @@
 using namespace Qt::StringLiterals;
 using namespace sb;
 using console::Banner;
-using console::DecideRequestDialog;
+using console::DecisionDialog;
 using console::RevealDialog;
 using console::SubmitRequestDialog;
 using console::Tone;
@@ -95,7 +94,7 @@ class TestLockedSecrets : public QObject
     QString changeByCarl(const QString &ref)
     {
         QString id = fixture().submitAsCarl(ref);
-        fixture().send(openBy<DecideRequestDialog>(id, u"approve"_s));
+        fixture().send(openBy<DecisionDialog>(id, u"approve"_s));
         fixture().waitUntilExecuted(id);
         return id;
     }
@@ -221,8 +220,8 @@ private Q_SLOTS:
         test::chooseRow(inbox, ref);
         checkLayout(inbox->findChild<console::RequestDetail *>(), u"pending"_s);
         auto *dialog =
-            new DecideRequestDialog(fixture().session(), fixture().listed(id),
-                                    DecideRequestDialog::Decision::Approve, &fixture().window());
+            new DecisionDialog(fixture().session(), api::DecisionAction::Approve,
+                               {fixture().listed(id)}, api::Inclusion::Set, &fixture().window());
         dialog->open();
         const lock::Order order = lock::orderFrom(fixture().request(id).order.toUtf8()).value();
         QCOMPARE(orderIn(dialog), lock::linesOf(order).join(u'\n'));
@@ -235,7 +234,7 @@ private Q_SLOTS:
         QCOMPARE(console::statusOf(fixture().listed(id)).tone, Tone::Info);
 
         const QString undo = fixture().submitAsCarl(ref, id);
-        auto *emergency = openBy<console::EmergencyDialog>(undo, u"emergency"_s);
+        auto *emergency = openBy<console::DecisionDialog>(undo, u"emergency"_s);
         SB_TRY_CONTAINS(orderIn(emergency), u"Undo a change to"_s);
         QCOMPARE(orderIn(emergency, u"undoneOrder"_s), lock::linesOf(order).join(u'\n'));
         LockedFixture::child<QPlainTextEdit>(emergency, u"text"_s)->setPlainText(u"Outage"_s);
@@ -370,7 +369,7 @@ private Q_SLOTS:
     {
         const QString shown = fixture().submitAsCarl(newRef());
         const QString other = fixture().submitAsCarl(newRef());
-        auto *dialog = openBy<DecideRequestDialog>(shown, u"approve"_s);
+        auto *dialog = openBy<DecisionDialog>(shown, u"approve"_s);
         fixture().falsify(
             shown, copyOf("order_text, signatures, target_secret_ref, effective_ref", other));
         Q_EMIT fixture().session().refreshDue();
@@ -379,7 +378,8 @@ private Q_SLOTS:
         QVERIFY(!buttonOf(dialog).isVisible());
         Q_EMIT buttonOf(dialog).clicked();
         SB_TRY_CONTAINS(dialog->problem(), u"The order changed"_s);
-        QCOMPARE(fixture().calls("POST /api/v1/requests/"), 0U);
+        QCOMPARE(fixture().calls("POST /api/v1/decisions"),
+                 fixture().calls("POST /api/v1/decisions/preview"));
     }
 
     void tamperedRequestIsNotSigned_data()
@@ -409,8 +409,7 @@ private Q_SLOTS:
     void ownOrderIsNotApproved()
     {
         api::AccessRequest own = fixture().request(fixture().requestChange(newRef()));
-        DecideRequestDialog dialog(fixture().session(), own,
-                                   DecideRequestDialog::Decision::Approve);
+        DecisionDialog dialog(fixture().session(), api::DecisionAction::Approve, {own});
         dialog.show();
         SB_TRY_CONTAINS(bannerIn(&dialog, u"orderRefusal"_s),
                         u"Requesters cannot approve their own orders"_s);
@@ -422,7 +421,7 @@ private Q_SLOTS:
         const QString change = changeByCarl(ref);
         const QString undo = fixture().submitAsCarl(ref, change);
         fixture().falsify(change, "order_text = replace(order_text, 'PASSWORD', 'NOTE')");
-        auto *dialog = openBy<DecideRequestDialog>(undo, u"approve"_s);
+        auto *dialog = openBy<DecisionDialog>(undo, u"approve"_s);
         SB_TRY_CONTAINS(bannerIn(dialog, u"orderRefusal"_s), u"order being undone"_s);
         QVERIFY(!buttonOf(dialog).isVisible());
     }
@@ -432,8 +431,7 @@ private Q_SLOTS:
         const QString ref = newRef();
         const QString change = changeByCarl(ref);
         const api::AccessRequest undo = fixture().request(fixture().submitAsCarl(ref, change));
-        DecideRequestDialog dialog(fixture().session(), undo,
-                                   DecideRequestDialog::Decision::Approve);
+        DecisionDialog dialog(fixture().session(), api::DecisionAction::Approve, {undo});
         dialog.show();
         // No event has been processed yet, so no response has arrived.
         Q_EMIT buttonOf(&dialog).clicked();

@@ -1,7 +1,7 @@
 // On a machine with a lock file, the server does not choose where a plain value goes, and no text
 // of a requester hides what the user signs. SB_TEST_PICTURES names a folder for pictures.
 #include "console/forms/confirm_dialog.h"
-#include "console/requests/decide/emergency_dialog.h"
+#include "console/requests/decide/decision_dialog.h"
 #include "console/requests/inbox/asked_value_banners.h"
 #include "console/requests/submit/asked_value_dialogs.h"
 #include "console/requests/submit/change_several_dialog.h"
@@ -384,7 +384,7 @@ private Q_SLOTS:
             ->setPlainText(u"Read NOTE of dev/db.\n"_s.repeated(80));
         LockedFixture::enterValue(form, "value");
         fixture().press(fixture().send(form), u"emergency"_s);
-        auto *dialog = fixture().dialog<console::EmergencyDialog>();
+        auto *dialog = fixture().dialog<console::DecisionDialog>();
         auto *area = dialog->findChild<console::FormArea *>();
         area->ensureWidgetVisible(LockedFixture::child<QPlainTextEdit>(dialog, u"text"_s));
         checkLayout(dialog, u"emergency-long"_s);

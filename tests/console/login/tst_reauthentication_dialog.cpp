@@ -1,6 +1,6 @@
 // An action that needs a recent sign-in asks for it, and then continues by itself.
 #include "console/login/reauthentication_dialog.h"
-#include "console/requests/decide/decide_request_dialog.h"
+#include "console/requests/decide/decision_dialog.h"
 #include "console/requests/inbox/inbox_page.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/own_factor.h"
@@ -14,7 +14,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using console::DecideRequestDialog;
+using console::DecisionDialog;
 using console::ReauthenticationDialog;
 using test::clickOn;
 using test::ConsoleFixture;
@@ -36,15 +36,15 @@ void makeSessionsOld(const ConsoleFixture &fixture)
 }
 
 /// Approves the only request, with a comment.
-QPointer<DecideRequestDialog> approve(ConsoleFixture &fixture)
+QPointer<DecisionDialog> approve(ConsoleFixture &fixture)
 {
     auto *inbox = fixture.page<console::InboxPage>(u"inbox"_s);
     auto *button = ConsoleFixture::child<QPushButton>(inbox, u"approve"_s);
     if (!ConsoleFixture::waitFor([&] { return button->isVisible() && button->isEnabled(); }))
         qFatal("nothing can be approved");
     ConsoleFixture::click(button);
-    auto *dialog = fixture.dialog<DecideRequestDialog>();
-    ConsoleFixture::child<QPlainTextEdit>(dialog, u"comment"_s)->setPlainText(u"checked"_s);
+    auto *dialog = fixture.dialog<DecisionDialog>();
+    ConsoleFixture::child<QPlainTextEdit>(dialog, u"text"_s)->setPlainText(u"checked"_s);
     auto *send = ConsoleFixture::child<QPushButton>(dialog, u"send"_s);
     if (!ConsoleFixture::waitFor([&] { return send->isEnabled(); }))
         qFatal("the decision cannot be sent");
@@ -176,7 +176,7 @@ private Q_SLOTS:
         fixture.dialog<ReauthenticationDialog>()->reject();
         QVERIFY(ConsoleFixture::waitFor([&] { return !vote->problem().isEmpty(); }));
         QVERIFY2(vote->problem().contains(u"recent sign-in"_s), qPrintable(vote->problem()));
-        QCOMPARE(ConsoleFixture::child<QPlainTextEdit>(vote, u"comment"_s)->toPlainText(),
+        QCOMPARE(ConsoleFixture::child<QPlainTextEdit>(vote, u"text"_s)->toPlainText(),
                  u"checked"_s);
         QVERIFY(fixture.session().isSignedIn());
         QCOMPARE(fixture.broker.statusOf(id), u"pending"_s);

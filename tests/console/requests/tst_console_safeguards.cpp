@@ -1,9 +1,9 @@
 // What keeps a form or a confirmation from sending something that the user didn't intend, and a
 // failure from looking like a success. SB_TEST_PICTURES=FOLDER saves screenshots.
-#include "console/requests/decide/decide_batch_dialog.h"
+#include "console/requests/decide/decision_dialog.h"
 #include "console/requests/inbox/inbox_page.h"
 #include "console/requests/submit/change_several_dialog.h"
-#include "console/requests/text/batch_text.h"
+#include "console/requests/text/decision_text.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/proxied_fixture.h"
 #include "tests/console/support/sample_sets.h"
@@ -314,7 +314,7 @@ private Q_SLOTS:
         InboxPage *inbox = inboxOf(fixture, u"carla"_s, ids[1]);
         fixture.stopPolling();
         press(inbox, u"approve"_s);
-        auto *dialog = fixture.dialog<console::DecideBatchDialog>();
+        auto *dialog = fixture.dialog<console::DecisionDialog>();
         test::settle(fixture.session());
         rotate(shop, refs[0]);
         press(dialog, u"send"_s);
@@ -357,7 +357,8 @@ private Q_SLOTS:
         const std::vector<api::AccessRequest> requests{
             {.status = api::RequestStatus::Failed, .failureReason = u"A newer value"_s},
             {.status = api::RequestStatus::Approved}};
-        QVERIFY(console::noticeOfVotes(requests).endsWith(u"A newer value"_s));
+        QVERIFY(console::decisionNotice(api::DecisionAction::Approve, requests)
+                    .endsWith(u"A newer value"_s));
         QVERIFY(console::noticeOfSubmissions(requests).endsWith(u"A newer value"_s));
     }
 };

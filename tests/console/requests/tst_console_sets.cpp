@@ -1,8 +1,7 @@
 // A set is submitted with one form, shown as one row and decided with one confirmation.
 #include "console/app/notifier.h"
 #include "console/forms/confirm_dialog.h"
-#include "console/requests/decide/decide_batch_dialog.h"
-#include "console/requests/decide/whole_set_dialog.h"
+#include "console/requests/decide/decision_dialog.h"
 #include "console/requests/inbox/inbox_page.h"
 #include "console/requests/submit/change_several_dialog.h"
 #include "tests/console/support/admin_clicks.h"
@@ -19,7 +18,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using console::DecideBatchDialog;
+using console::DecisionDialog;
 using console::InboxPage;
 using test::awaitOffer;
 using test::ConsoleFixture;
@@ -134,7 +133,7 @@ private Q_SLOTS:
         inbox->open(ids[1]);
         QVERIFY(test::selectedRowIn(inbox).contains(u"change 3 secrets"_s));
         press(inbox, u"approve"_s, u"&Approve 3…"_s);
-        auto *dialog = fixture.dialog<DecideBatchDialog>();
+        auto *dialog = fixture.dialog<DecisionDialog>();
         for (const QString &text :
              refs.mid(0, 3) + QStringList{u"Production."_s, u"Nothing is written until"_s})
             expectText(dialog, text);
@@ -158,7 +157,7 @@ private Q_SLOTS:
             refs + QStringList{u"shop/prod/new-a"_s, u"shop/prod/new-b"_s}, {{2, u"changeme"_s}});
         shop.comment(ids[1], u"carla"_s, u"Do not approve"_s);
         press(inboxOf(fixture, u"approver"_s), u"approve"_s, u"&Approve 5…"_s);
-        auto *dialog = fixture.dialog<DecideBatchDialog>();
+        auto *dialog = fixture.dialog<DecisionDialog>();
         awaitOffer(dialog, u"send"_s, u"&Approve 1 request"_s);
         QCOMPARE(dialog->findChildren<QCheckBox *>().back(), tickOf(dialog, ids[0]));
         QVERIFY(tickOf(dialog, ids[0])->isChecked());
@@ -184,7 +183,7 @@ private Q_SLOTS:
         const QStringList ids = shop.submitSet(refs);
         InboxPage *inbox = inboxOf(fixture, u"approver"_s);
         press(inbox, u"approve"_s, u"&Approve 3…"_s);
-        auto *dialog = fixture.dialog<DecideBatchDialog>();
+        auto *dialog = fixture.dialog<DecisionDialog>();
         awaitOffer(dialog, u"send"_s, u"&Approve 3 requests"_s);
         const QString correction =
             shop.submit(refs[0], u"r7Tn2pXc"_s, {{u"corrects_id"_s, ids[0]}});
@@ -196,7 +195,7 @@ private Q_SLOTS:
         test::settle(fixture.session());
         inbox->open(correction);
         press(inbox, u"approve"_s, u"&Approve…"_s);
-        dialog = fixture.dialog<DecideBatchDialog>();
+        dialog = fixture.dialog<DecisionDialog>();
         QCOMPARE(test::visibleTextOf(dialog).count(u"Already approved."_s), 2);
         QCOMPARE(test::visibleTextOf(dialog).count(u"Corrected by the requester"_s), 1);
         confirm(dialog, u"&Approve 1 request"_s);
@@ -209,7 +208,7 @@ private Q_SLOTS:
         SampleShop shop(fixture.broker);
         const QStringList ids = shop.submitSet(shop.addSecrets(u"shop/prod/db-"_s, 2));
         press(inboxOf(fixture, u"approver"_s), u"approve"_s);
-        auto *dialog = fixture.dialog<DecideBatchDialog>();
+        auto *dialog = fixture.dialog<DecisionDialog>();
         awaitOffer(dialog, u"send"_s, u"&Approve 2 requests"_s);
         shop.comment(ids[1], u"carla"_s, u"Is this needed?"_s);
         expectText(dialog, u"Deselected because of a new comment."_s);
@@ -227,7 +226,7 @@ private Q_SLOTS:
         InboxPage *inbox = inboxOf(fixture, u"approver"_s);
         fixture.stopPolling();
         press(inbox, u"approve"_s);
-        auto *dialog = fixture.dialog<DecideBatchDialog>();
+        auto *dialog = fixture.dialog<DecisionDialog>();
         QPushButton *send = awaitOffer(dialog, u"send"_s, u"&Approve 1 request"_s);
         shop.comment(ids[0], u"carla"_s, u"Do not approve"_s);
         ConsoleFixture::click(send);
@@ -342,7 +341,7 @@ private Q_SLOTS:
                                         return each.text.startsWith(u"0 of 2 approvals"_s);
                                     }));
         press(inbox, u"approve"_s);
-        auto *dialog = fixture.dialog<DecideBatchDialog>();
+        auto *dialog = fixture.dialog<DecisionDialog>();
         QPushButton *send = awaitOffer(dialog, u"send"_s, u"&Approve 2 requests"_s);
         approveAsCarla(fixture, ids);
         ConsoleFixture::click(send);
@@ -362,7 +361,7 @@ private Q_SLOTS:
         fixture.broker.sql("UPDATE workflow_definitions SET min_approvers = 2");
         const QStringList ids = shop.submitSet(shop.addSecrets(u"shop/prod/db-"_s, 2));
         press(inboxOf(fixture, u"approver"_s), u"approve"_s);
-        auto *dialog = fixture.dialog<DecideBatchDialog>();
+        auto *dialog = fixture.dialog<DecisionDialog>();
         awaitOffer(dialog, u"send"_s, u"&Approve 2 requests"_s)->installEventFilter(&spy);
         approveAsCarla(fixture, ids);
         expectText(dialog, u"Yours is the last approval"_s);
@@ -508,7 +507,7 @@ private Q_SLOTS:
         QPushButton *offer = awaitOffer(inbox, u"approve"_s, u"&Approve 12…"_s);
         const std::size_t before = fixture.proxy.requests("GET /api/v1/requests").size();
         ConsoleFixture::click(offer);
-        awaitOffer(fixture.dialog<DecideBatchDialog>(), u"send"_s, u"&Approve 12 requests"_s);
+        awaitOffer(fixture.dialog<DecisionDialog>(), u"send"_s, u"&Approve 12 requests"_s);
         QCOMPARE(fixture.proxy.requests("GET /api/v1/requests").size(), before + 1);
     }
 
@@ -525,7 +524,7 @@ private Q_SLOTS:
         fixture.signIn(u"approver"_s);
         fixture.stopPolling();
         press(fixture.page<InboxPage>(u"inbox"_s), u"approve"_s, u"&Approve 2…"_s);
-        auto *dialog = fixture.dialog<DecideBatchDialog>();
+        auto *dialog = fixture.dialog<DecisionDialog>();
         awaitOffer(dialog, u"send"_s, u"&Approve 2 requests"_s);
         test::settle(fixture.session());
 
@@ -559,7 +558,7 @@ private Q_SLOTS:
         InboxPage *inbox = inboxOf(fixture, u"approver"_s);
         QCOMPARE(test::rowsIn(inbox).size(), 1);
         press(inbox, u"approve"_s, u"&Approve 2…"_s);
-        confirm(fixture.dialog<DecideBatchDialog>(), u"&Approve 2 requests"_s);
+        confirm(fixture.dialog<DecisionDialog>(), u"&Approve 2 requests"_s);
         QCOMPARE(fixture.broker.count("access_requests WHERE status = 'approved'"), 2);
     }
 

@@ -1,5 +1,6 @@
 // Doubtful values are pointed out to whoever enters them and to approvers, in the right colour.
 #include "console/forms/confirm_dialog.h"
+#include "console/requests/decide/decision_dialog.h"
 #include "console/requests/inbox/inbox_page.h"
 #include "console/requests/submit/asked_value_dialogs.h"
 #include "console/requests/submit/change_several_dialog.h"
@@ -157,7 +158,7 @@ private Q_SLOTS:
         auto *inbox = fixture.page<InboxPage>(u"inbox"_s);
         ConsoleFixture::click(awaitOffer(inbox, u"approve"_s));
         QVERIFY(test::selectedRowIn(inbox).contains(u"value problem"_s));
-        auto *dialog = fixture.dialog<console::DecideRequestDialog>();
+        auto *dialog = fixture.dialog<console::DecisionDialog>();
         expectText(dialog, u"checked for common mistakes"_s);
         const QStringList lines = test::cardIn(dialog).split(u'\n');
         for (std::size_t at = 0; at < bad.size(); ++at)

@@ -1,5 +1,5 @@
 // Approval and rejection: only on purpose, only once, and never after another approver's decision.
-#include "console/requests/decide/decide_request_dialog.h"
+#include "console/requests/decide/decision_dialog.h"
 #include "console/requests/inbox/inbox_page.h"
 #include "console/widgets/fact_area.h"
 #include "shared/core/uuid_text.h"
@@ -18,7 +18,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using console::DecideRequestDialog;
+using console::DecisionDialog;
 using test::ConsoleFixture;
 
 namespace {
@@ -35,7 +35,7 @@ console::InboxPage *openInbox(ConsoleFixture &fixture)
 }
 
 /// Returns the button that sends the decision, as soon as it accepts input.
-QPushButton *waitForSend(DecideRequestDialog *dialog)
+QPushButton *waitForSend(DecisionDialog *dialog)
 {
     auto *send = ConsoleFixture::child<QPushButton>(dialog, u"send"_s);
     if (!ConsoleFixture::waitFor([&] { return send->isVisible() && send->isEnabled(); }))
@@ -43,7 +43,7 @@ QPushButton *waitForSend(DecideRequestDialog *dialog)
     return send;
 }
 
-QString effectIn(DecideRequestDialog *dialog)
+QString effectIn(DecisionDialog *dialog)
 {
     return ConsoleFixture::child<console::Banner>(dialog, u"effect"_s)->text();
 }
@@ -99,7 +99,7 @@ private Q_SLOTS:
                                         return step->text() == u"Needs 1 approval from security"_s;
                                     }));
         ConsoleFixture::click(ConsoleFixture::child<QPushButton>(inbox, u"approve"_s));
-        auto *dialog = fixture.dialog<DecideRequestDialog>();
+        auto *dialog = fixture.dialog<DecisionDialog>();
         waitForSend(dialog);
         QCOMPARE(effectIn(dialog),
                  u"Your role has enough approvals. 1 more approval is needed from “security”."_s);
@@ -130,8 +130,8 @@ private Q_SLOTS:
         const QString id = fixture.broker.submitPatch();
         console::InboxPage *inbox = openInbox(fixture);
         ConsoleFixture::click(ConsoleFixture::child<QPushButton>(inbox, u"approve"_s));
-        auto *dialog = fixture.dialog<DecideRequestDialog>();
-        ConsoleFixture::child<QPlainTextEdit>(dialog, u"comment"_s)->setPlainText(u"ok"_s);
+        auto *dialog = fixture.dialog<DecisionDialog>();
+        ConsoleFixture::child<QPlainTextEdit>(dialog, u"text"_s)->setPlainText(u"ok"_s);
         QPushButton *send = waitForSend(dialog);
         send->click();
         send->click();
@@ -165,7 +165,7 @@ private Q_SLOTS:
             inbox->panel().filter().index(0, 0).data(Qt::AccessibleTextRole).toString();
         QVERIFY2(row.startsWith(person), qPrintable(row));
         ConsoleFixture::click(ConsoleFixture::child<QPushButton>(inbox, u"approve"_s));
-        QVERIFY(showsRequester(fixture.dialog<DecideRequestDialog>()));
+        QVERIFY(showsRequester(fixture.dialog<DecisionDialog>()));
     }
 
     void onlyADeliberateKeyPressApproves()
@@ -175,8 +175,8 @@ private Q_SLOTS:
         console::InboxPage *inbox = openInbox(fixture);
         inbox->panel().view().setFocus();
         QTest::keyClick(&inbox->panel().view(), Qt::Key_A);
-        auto *dialog = fixture.dialog<DecideRequestDialog>();
-        auto *comment = ConsoleFixture::child<QPlainTextEdit>(dialog, u"comment"_s);
+        auto *dialog = fixture.dialog<DecisionDialog>();
+        auto *comment = ConsoleFixture::child<QPlainTextEdit>(dialog, u"text"_s);
         // Typed ahead, before the user can have read the question.
         QTest::keyClick(dialog, Qt::Key_Return);
         QTest::keyClick(dialog, Qt::Key_Return, Qt::ControlModifier);
@@ -222,7 +222,7 @@ private Q_SLOTS:
             fixture.window().activateWindow();
             QVERIFY(QTest::qWaitForWindowActive(&fixture.window(), test::deadlineMs));
             QTest::keyClick(&view, Qt::Key_A);
-            auto *dialog = fixture.dialog<DecideRequestDialog>();
+            auto *dialog = fixture.dialog<DecisionDialog>();
             QPushButton *send = waitForSend(dialog);
             QVERIFY(ConsoleFixture::waitFor([&] { return dialog->focusWidget() == send; }));
             QTest::keyClick(send, Qt::Key_Return);
@@ -260,7 +260,7 @@ private Q_SLOTS:
         const QString id = fixture.broker.submitPatch();
         console::InboxPage *inbox = openInbox(fixture);
         ConsoleFixture::click(ConsoleFixture::child<QPushButton>(inbox, u"approve"_s));
-        auto *dialog = fixture.dialog<DecideRequestDialog>();
+        auto *dialog = fixture.dialog<DecisionDialog>();
         const QPushButton *send = waitForSend(dialog);
         QVERIFY2(effectIn(dialog).startsWith(u"One more approval is needed after yours"_s),
                  qPrintable(effectIn(dialog)));
@@ -281,18 +281,17 @@ private Q_SLOTS:
         const QString id = fixture.broker.submitPatch();
         console::InboxPage *inbox = openInbox(fixture);
         ConsoleFixture::click(ConsoleFixture::child<QPushButton>(inbox, u"reject"_s));
-        auto *dialog = fixture.dialog<DecideRequestDialog>();
+        auto *dialog = fixture.dialog<DecisionDialog>();
         QPushButton *send = waitForSend(dialog);
         ConsoleFixture::click(send);
-        QVERIFY(ConsoleFixture::child<QLabel>(dialog, u"fault-reason"_s)->isVisible());
+        QVERIFY(ConsoleFixture::child<QLabel>(dialog, u"fault-text"_s)->isVisible());
         QVERIFY(!dialog->problem().isEmpty());
         QCOMPARE(fixture.broker.statusOf(id), u"pending"_s);
         test::clickOn(dialog, u"templates"_s);
         auto *templates = fixture.dialog<QMenu>();
         QTest::keyClick(templates, Qt::Key_Down);
         QTest::keyClick(templates, Qt::Key_Return);
-        QVERIFY(
-            !ConsoleFixture::child<QPlainTextEdit>(dialog, u"reason"_s)->toPlainText().isEmpty());
+        QVERIFY(!ConsoleFixture::child<QPlainTextEdit>(dialog, u"text"_s)->toPlainText().isEmpty());
         QCOMPARE(dialog->problem(), QString());
         ConsoleFixture::click(send);
         QVERIFY(
@@ -306,7 +305,7 @@ private Q_SLOTS:
         const QString id = fixture.broker.submitPatch();
         console::InboxPage *inbox = openInbox(fixture);
         ConsoleFixture::click(ConsoleFixture::child<QPushButton>(inbox, u"approve"_s));
-        auto *dialog = fixture.dialog<DecideRequestDialog>();
+        auto *dialog = fixture.dialog<DecisionDialog>();
         QPushButton *send = waitForSend(dialog);
         const test::Reply other = fixture.broker.post(u"/api/v1/requests/"_s + id + u"/reject"_s,
                                                       u"zoe"_s, R"({"reason":"no"})");
@@ -349,7 +348,7 @@ private Q_SLOTS:
         // A dialog stays with its own request even when the list changes.
         QVERIFY(ConsoleFixture::waitFor([&] { return approve->isEnabled(); }));
         ConsoleFixture::click(approve);
-        auto *dialog = fixture.dialog<DecideRequestDialog>();
+        auto *dialog = fixture.dialog<DecisionDialog>();
         QCOMPARE(decideElsewhere(next), 200);
         QVERIFY(ConsoleFixture::waitFor(
             [&] { return dialog->problem().contains(u"Approved by zoe"_s); }));
@@ -372,9 +371,9 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor(
             [&] { return stop->isVisible() && stop->text().startsWith(u"Sto"_s); }));
         ConsoleFixture::click(stop);
-        auto *dialog = fixture.dialog<DecideRequestDialog>();
+        auto *dialog = fixture.dialog<DecisionDialog>();
         QVERIFY(effectIn(dialog).contains(u"is already approved"_s));
-        ConsoleFixture::child<QPlainTextEdit>(dialog, u"reason"_s)->setPlainText(u"a typo"_s);
+        ConsoleFixture::child<QPlainTextEdit>(dialog, u"text"_s)->setPlainText(u"a typo"_s);
         QPushButton *send = waitForSend(dialog);
         // An agent fetches the value first. The server's error message must stay visible.
         fixture.broker.sql("UPDATE secret_wraps SET consumed_at = now()");
@@ -386,8 +385,8 @@ private Q_SLOTS:
         inbox->detail().refresh();
         QVERIFY(ConsoleFixture::waitFor([&] { return stop->isVisible(); }));
         ConsoleFixture::click(stop);
-        dialog = fixture.dialog<DecideRequestDialog>();
-        ConsoleFixture::child<QPlainTextEdit>(dialog, u"reason"_s)->setPlainText(u"a typo"_s);
+        dialog = fixture.dialog<DecisionDialog>();
+        ConsoleFixture::child<QPlainTextEdit>(dialog, u"text"_s)->setPlainText(u"a typo"_s);
         ConsoleFixture::click(waitForSend(dialog));
         QVERIFY(
             ConsoleFixture::waitFor([&] { return fixture.broker.statusOf(id) == u"rejected"_s; }));
@@ -410,7 +409,7 @@ private Q_SLOTS:
             201);
         console::InboxPage *inbox = openInbox(fixture);
         ConsoleFixture::click(ConsoleFixture::child<QPushButton>(inbox, u"approve"_s));
-        auto *dialog = fixture.dialog<DecideRequestDialog>();
+        auto *dialog = fixture.dialog<DecisionDialog>();
         auto *facts = ConsoleFixture::child<console::LimitedArea>(dialog, u"facts"_s);
         const QList<console::TextBlock *> texts = facts->findChildren<console::TextBlock *>();
         QVERIFY(std::any_of(texts.begin(), texts.end(), [&](const console::TextBlock *text) {

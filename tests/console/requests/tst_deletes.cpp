@@ -1,5 +1,5 @@
 // The console requests, decides and undoes the delete of a secret, which a real agent carries out.
-#include "console/requests/decide/decide_request_dialog.h"
+#include "console/requests/decide/decision_dialog.h"
 #include "console/requests/inbox/inbox_page.h"
 #include "console/requests/submit/delete_dialog.h"
 #include "console/requests/submit/undo_dialog.h"
@@ -78,7 +78,7 @@ private Q_SLOTS:
         QVERIFY(
             ConsoleFixture::waitFor([&] { return approve->isVisible() && approve->isEnabled(); }));
         ConsoleFixture::click(approve);
-        auto *dialog = fixture.dialog<console::DecideRequestDialog>();
+        auto *dialog = fixture.dialog<console::DecisionDialog>();
         auto *send = ConsoleFixture::child<QPushButton>(dialog, u"send"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return send->isEnabled(); }));
         QVERIFY2(textsOf(dialog).contains(u"wants to DELETE"_s), qPrintable(textsOf(dialog)));

@@ -1,7 +1,7 @@
 // The everyday jobs in the inbox, with the keys and clicks that they take.
 #include "console/app/command_palette.h"
 #include "console/forms/confirm_dialog.h"
-#include "console/requests/decide/decide_batch_dialog.h"
+#include "console/requests/decide/decision_dialog.h"
 #include "console/requests/inbox/inbox_page.h"
 #include "console/style/time_text.h"
 #include "shared/core/uuid_text.h"
@@ -210,7 +210,7 @@ private Q_SLOTS:
                  u"developer wants to change 10 secrets in shop/staging"_s);
         const auto before = places();
         pressInList(inbox, Qt::Key_A, holdsShift ? Qt::ShiftModifier : Qt::NoModifier);
-        const QPointer<QDialog> dialog = fixture.dialog<console::DecideBatchDialog>();
+        const QPointer<QDialog> dialog = fixture.dialog<console::DecisionDialog>();
         auto *send = ConsoleFixture::child<QPushButton>(dialog, u"send"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return dialog->focusWidget() == send; }));
         QTest::keyClick(send, Qt::Key_Return);
@@ -236,7 +236,7 @@ private Q_SLOTS:
         InboxPage *inbox = inboxOfLaptop(fixture);
         QVERIFY(comesToList(inbox, {u"change 2 secrets"_s}));
         pressInList(inbox, Qt::Key_A);
-        const QPointer<QDialog> dialog = fixture.dialog<console::DecideBatchDialog>();
+        const QPointer<QDialog> dialog = fixture.dialog<console::DecisionDialog>();
         auto *send = ConsoleFixture::child<QPushButton>(dialog, u"send"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return send->isEnabled(); }));
         QCOMPARE(send->text(), u"&Approve 2 requests"_s);
@@ -327,7 +327,7 @@ private Q_SLOTS:
         QCOMPARE(test::cutTextsIn(*inbox).join(u'\n'), QString());
         inbox->takeFocus();
         pressInList(inbox, Qt::Key_E);
-        fixture.dialog<QDialog>(u"emergencyDialog"_s)->reject();
+        fixture.dialog<QDialog>(u"decisionDialog"_s)->reject();
         fixture.session().signOut();
 
         inbox = inboxOfLaptop(fixture);
@@ -379,7 +379,7 @@ private Q_SLOTS:
         const QString pipeline = u"a pipeline in “acme/shop”"_s;
         QVERIFY(factIn(inbox, u"Pipeline"_s).contains(pipeline));
         clickOn(inbox, u"approve"_s);
-        auto *vote = fixture.dialog<console::DecideRequestDialog>();
+        auto *vote = fixture.dialog<console::DecisionDialog>();
         QVERIFY(factIn(vote, u"Pipeline"_s).contains(pipeline));
         vote->reject();
         QCOMPARE(

@@ -1,5 +1,6 @@
 // The inbox by keyboard, for screen readers, in a narrow window, with long lists and with odd
 // names.
+#include "console/requests/decide/decision_dialog.h"
 #include "console/requests/inbox/inbox_page.h"
 #include "shared/core/uuid_text.h"
 #include "tests/console/support/admin_clicks.h"
@@ -152,12 +153,12 @@ private Q_SLOTS:
         press(fixture, Qt::Key_Escape);
         QVERIFY(showsOnly(inbox->panel()));
         press(fixture, Qt::Key_A);
-        fixture.dialog<DecideRequestDialog>()->reject();
+        fixture.dialog<DecisionDialog>()->reject();
         fixture.window().openRequest(QUuid(id));
         test::settle(fixture.session());
         QVERIFY(showsOnly(inbox->detail()));
         press(fixture, Qt::Key_A);
-        fixture.dialog<DecideRequestDialog>()->reject();
+        fixture.dialog<DecisionDialog>()->reject();
         fixture.window().resize(1100, 700);
         QTRY_VERIFY(inbox->panel().isVisible() && inbox->detail().isVisible());
     }
@@ -337,12 +338,12 @@ private Q_SLOTS:
             QTRY_VERIFY(!inbox->detail().request().isPending());
         press(fixture, Qt::Key_A);
         press(fixture, Qt::Key_A, Qt::ShiftModifier);
-        QVERIFY(!fixture.window().findChild<QDialog *>(u"decideSeveralDialog"_s));
+        QVERIFY(!fixture.window().findChild<QDialog *>(u"decisionDialog"_s));
         if (!grows)
             press(fixture, Qt::Key_Down);
         QTRY_VERIFY(ConsoleFixture::child<QPushButton>(inbox, u"approve"_s)->isEnabled());
         press(fixture, Qt::Key_A);
-        fixture.dialog<QDialog>(u"decideSeveralDialog"_s)->reject();
+        fixture.dialog<QDialog>(u"decisionDialog"_s)->reject();
     }
 
     void markupIsShownAsPlainTextEverywhere()
@@ -371,7 +372,7 @@ private Q_SLOTS:
         QCOMPARE(ConsoleFixture::child<TextBlock>(inbox, u"quote"_s)->toPlainText(), odd);
         test::clickOn(inbox, u"approve"_s);
         for (QWidget *view :
-             std::initializer_list<QWidget *>{inbox, fixture.dialog<DecideRequestDialog>()}) {
+             std::initializer_list<QWidget *>{inbox, fixture.dialog<DecisionDialog>()}) {
             QCOMPARE(factIn(view, u"Request"_s), odd + u" wants to change 1 key in app/"_s + odd);
             QCOMPARE(factIn(view, u"Key"_s), odd);
             QCOMPARE(factIn(view, u"Reason"_s), odd);

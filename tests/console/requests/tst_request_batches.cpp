@@ -1,7 +1,6 @@
 // Several requests are decided with one confirmation, or created with one form.
 #include "console/login/reauthentication_dialog.h"
-#include "console/requests/decide/decide_batch_dialog.h"
-#include "console/requests/decide/emergency_dialog.h"
+#include "console/requests/decide/decision_dialog.h"
 #include "console/requests/inbox/inbox_page.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/proxied_fixture.h"
@@ -16,7 +15,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using console::DecideBatchDialog;
+using console::DecisionDialog;
 using test::clickOn;
 using test::ConsoleFixture;
 
@@ -159,10 +158,10 @@ private Q_SLOTS:
         const console::TableModel &all = inbox->panel().filter().table();
         test::chooseRow(inbox, u"prod/a"_s);
         pressShiftWith(Qt::Key_A, inbox);
-        QVERIFY(!fixture.window().findChild<DecideBatchDialog *>());
+        QVERIFY(!fixture.window().findChild<DecisionDialog *>());
         inbox->open(ids[3]);
         pressShiftWith(Qt::Key_A, inbox);
-        const QPointer<DecideBatchDialog> dialog = fixture.dialog<DecideBatchDialog>();
+        const QPointer<DecisionDialog> dialog = fixture.dialog<DecisionDialog>();
         // Typed ahead, before the user can have read the list.
         QTest::keyClick(dialog, Qt::Key_Return, Qt::ControlModifier);
         QPushButton *send = awaitButton(dialog, u"send"_s, u"&Approve 10 requests"_s);
@@ -193,12 +192,12 @@ private Q_SLOTS:
         QTRY_COMPARE(all.rowCount(), 5);
         test::chooseRow(inbox, u"staging/late"_s);
         ConsoleFixture::click(awaitButton(inbox, u"reject"_s, u"&Reject 2…"_s));
-        const QPointer<DecideBatchDialog> rejection = fixture.dialog<DecideBatchDialog>();
+        const QPointer<DecisionDialog> rejection = fixture.dialog<DecisionDialog>();
         pressSend(rejection, u"&Reject 2 requests"_s);
-        QVERIFY(waitForLabel(rejection, u"fault-reason"_s, u"Enter a reason."_s));
+        QVERIFY(waitForLabel(rejection, u"fault-text"_s, u"Enter a reason."_s));
         fixture.broker.approve(other);
         QVERIFY(waitForLabel(rejection, u"result-"_s + other, u"Skipped. Approved by"_s));
-        ConsoleFixture::child<QPlainTextEdit>(rejection, u"reason"_s)->setPlainText(u"no"_s);
+        ConsoleFixture::child<QPlainTextEdit>(rejection, u"text"_s)->setPlainText(u"no"_s);
         pressSend(rejection, u"&Reject 1 request"_s);
         test::waitUntilClosed(rejection.data());
         QCOMPARE(fixture.broker.statusOf(late), u"rejected"_s);
@@ -216,7 +215,7 @@ private Q_SLOTS:
         auto *inbox = fixture.page<console::InboxPage>(u"inbox"_s);
         test::chooseRow(inbox, u"staging/stripe"_s);
         pressShiftWith(Qt::Key_A, inbox);
-        const QPointer<DecideBatchDialog> dialog = fixture.dialog<DecideBatchDialog>();
+        const QPointer<DecisionDialog> dialog = fixture.dialog<DecisionDialog>();
         expectInView(dialog, {u"Total: 12 changes, 1 read of all keys, 1 removal."_s,
                               u"developer wants to read or change 14 secrets in shop/staging"_s,
                               u"developer@example.org"_s});
@@ -245,7 +244,7 @@ private Q_SLOTS:
         auto *inbox = fixture.page<console::InboxPage>(u"inbox"_s);
         test::chooseRow(inbox, u"staging/stripe"_s);
         pressShiftWith(Qt::Key_A, inbox);
-        auto *dialog = fixture.dialog<DecideBatchDialog>();
+        auto *dialog = fixture.dialog<DecisionDialog>();
         awaitButton(dialog, u"send"_s, u"&Approve 2 requests"_s);
         expectInView(dialog, {u"staging/stripe"_s, u"staging/payroll"_s, u"read 2 secrets"_s,
                               first == second ? u"Reason"_s : u"below the list"_s});
@@ -262,7 +261,7 @@ private Q_SLOTS:
         fixture.signIn(u"approver"_s);
         auto *inbox = fixture.page<console::InboxPage>(u"inbox"_s);
         ConsoleFixture::click(awaitButton(inbox, u"approve"_s, u"&Approve 2…"_s));
-        pressSend(fixture.dialog<DecideBatchDialog>(), u"&Approve 2 requests"_s);
+        pressSend(fixture.dialog<DecisionDialog>(), u"&Approve 2 requests"_s);
         QTRY_COMPARE(inbox->notice(), u"Approved 2 requests. 2 are ready for an agent."_s);
         const auto execute = [&](const QString &id) {
             test::executeInVault(fixture.broker, id);
@@ -314,13 +313,13 @@ private Q_SLOTS:
             expect(button, ofChange + QStringList{u"OLD"_s, u"2 values"_s, u"1 key"_s});
         }
         pressShiftWith(Qt::Key_A, inbox);
-        expectInView(fixture.dialog<DecideBatchDialog>(),
+        expectInView(fixture.dialog<DecisionDialog>(),
                      ofRead + ofChange + QStringList{u"OLD (remove)"_s});
-        fixture.dialog<DecideBatchDialog>()->reject();
+        fixture.dialog<DecisionDialog>()->reject();
 
         // Like a vote, an emergency shows a warning that arises while the dialog is open.
         clickOn(inbox, u"emergency"_s);
-        auto *dialog = fixture.dialog<console::EmergencyDialog>();
+        auto *dialog = fixture.dialog<console::DecisionDialog>();
         shop.request(u"staging/change"_s, {{u"key_values"_s, QJsonObject{{u"OLD"_s, u"v"_s}}}});
         expectInView(dialog, {u"Another open request also changes the same key."_s});
     }
@@ -341,7 +340,7 @@ private Q_SLOTS:
         fixture.signIn(u"approver"_s);
         ConsoleFixture::click(awaitButton(fixture.page<console::InboxPage>(u"inbox"_s),
                                           u"approve"_s, u"&Approve 6…"_s));
-        const QPointer<DecideBatchDialog> dialog = fixture.dialog<DecideBatchDialog>();
+        const QPointer<DecisionDialog> dialog = fixture.dialog<DecisionDialog>();
         fixture.stopPolling();
         const auto waitForResult = [&](const QString &name, const QString &text) {
             return waitForLabel(dialog, u"result-"_s + ids.value(name), text);

@@ -2,7 +2,7 @@
 #include "console/forms/edit_dialog.h"
 #include "console/pages/object_page.h"
 #include "console/requests/decide/comment_dialog.h"
-#include "console/requests/decide/emergency_dialog.h"
+#include "console/requests/decide/decision_dialog.h"
 #include "console/requests/fields/value_file.h"
 #include "console/requests/inbox/inbox_page.h"
 #include "console/requests/submit/asked_value_dialogs.h"
@@ -85,7 +85,7 @@ QPushButton *noticeButton(Page *page)
 void approveSelected(ConsoleFixture &fixture, InboxPage *inbox)
 {
     clickOn(inbox, u"approve"_s);
-    auto *dialog = fixture.dialog<DecideRequestDialog>();
+    auto *dialog = fixture.dialog<DecisionDialog>();
     const auto *send = ConsoleFixture::child<QPushButton>(dialog, u"send"_s);
     QVERIFY(ConsoleFixture::waitFor([&] { return send->isEnabled(); }));
     clickOn(dialog, u"send"_s);
@@ -166,13 +166,13 @@ private Q_SLOTS:
                                          }),
                      isLive);
             clickOn(page, u"approve"_s);
-            auto *dialog = fixture.dialog<DecideRequestDialog>();
+            auto *dialog = fixture.dialog<DecisionDialog>();
             QCOMPARE(test::effectIn(dialog).startsWith(u"Production."_s), isLive);
             QCOMPARE(ConsoleFixture::child<Banner>(dialog, u"effect"_s)->property("tone"),
                      isLive ? u"production"_s : u"info"_s);
             dialog->reject();
             clickOn(page, u"reject"_s);
-            dialog = fixture.dialog<DecideRequestDialog>();
+            dialog = fixture.dialog<DecisionDialog>();
             QCOMPARE(test::effectIn(dialog).startsWith(u"Production. A single rejection"_s),
                      isLive);
             dialog->reject();
@@ -306,7 +306,7 @@ private Q_SLOTS:
             QVERIFY(ConsoleFixture::waitFor(
                 [&] { return button->isVisible() && button->isEnabled(); }));
             clickOn(page, u"emergency"_s);
-            auto *dialog = fixture.dialog<EmergencyDialog>();
+            auto *dialog = fixture.dialog<DecisionDialog>();
             QTest::keyClicks(ConsoleFixture::child<QPlainTextEdit>(dialog, u"text"_s), text);
             const QPointer<QDialog> open = dialog;
             QTRY_VERIFY(ConsoleFixture::child<QPushButton>(dialog, u"send"_s)->isEnabled());

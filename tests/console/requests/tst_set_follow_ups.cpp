@@ -1,8 +1,6 @@
 // What follows a set's submission: opening its members, corrections, emergency reviews and undos.
 // SB_TEST_PICTURES=FOLDER saves screenshots.
-#include "console/requests/decide/decide_batch_dialog.h"
-#include "console/requests/decide/emergency_dialog.h"
-#include "console/requests/decide/whole_set_dialog.h"
+#include "console/requests/decide/decision_dialog.h"
 #include "console/requests/inbox/inbox_page.h"
 #include "console/requests/submit/undo_set_dialog.h"
 #include "tests/console/support/admin_clicks.h"
@@ -157,7 +155,7 @@ private Q_SLOTS:
         expectText(inbox, u"commented on the earlier request for "_s + refs[0]);
         expectText(inbox, u"corrected"_s);
         press(inbox, u"approve"_s);
-        auto *dialog = fixture.dialog<console::DecideBatchDialog>();
+        auto *dialog = fixture.dialog<console::DecisionDialog>();
         expectText(dialog, u"commented on the earlier request: Do not approve"_s);
         expectText(dialog, u"You approved this."_s);
         QCOMPARE(test::visibleTextOf(dialog).count(u"You approved this."_s), 1);
@@ -172,7 +170,7 @@ private Q_SLOTS:
         shop.comment(ids[1], u"carla"_s, u"Do not approve"_s);
         InboxPage *inbox = inboxOf(fixture, u"sam"_s);
         press(inbox, u"emergency"_s);
-        auto *approval = fixture.dialog<console::WholeSetDialog>();
+        auto *approval = fixture.dialog<console::DecisionDialog>();
         QVERIFY(!test::visibleTextOf(approval).contains(u"notified"_s));
         confirm(approval);
         shop.vault.work();
@@ -188,7 +186,7 @@ private Q_SLOTS:
         expectText(inbox, u"has a comment"_s);
         savePicture(inbox, u"review-page"_s);
         press(inbox, u"emergency"_s);
-        auto *review = fixture.dialog<console::EmergencyDialog>();
+        auto *review = fixture.dialog<console::DecisionDialog>();
         expectText(review, u"Do not approve"_s);
         savePicture(review, u"review"_s);
         confirm(review);

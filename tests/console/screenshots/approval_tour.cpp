@@ -67,11 +67,11 @@ public:
              R"({"value":"v","token":")" + link.section(u'#', 1).toUtf8() + "\"}");
         show(*page, m_change, u"requests-groups"_s);
         clickOn(page, u"emergency"_s);
-        shootAndClose(u"emergencyDialog"_s, u"emergency"_s);
+        shootAndClose(u"decisionDialog"_s, u"emergency"_s);
         page->open(m_access);
         Photographer::settle();
         clickOn(page, u"emergency"_s);
-        shootAndClose(u"emergencyDialog"_s, u"emergency-access"_s);
+        shootAndClose(u"decisionDialog"_s, u"emergency-access"_s);
         m_fixture.session().signOut();
     }
 
@@ -84,7 +84,7 @@ public:
              {std::pair(m_change, u"removal"_s), std::pair(m_access, u"access"_s)}) {
             show(*inbox, id, u"inbox-"_s + name);
             clickOn(inbox, u"approve"_s);
-            shootAndClose(u"decideRequestDialog"_s, u"approve-"_s + name);
+            shootAndClose(u"decisionDialog"_s, u"approve-"_s + name);
         }
         press(&m_fixture.window(), u"wantedValues"_s);
         shootAndClose(u"enterValueDialog"_s, u"enter-value"_s);
@@ -92,14 +92,14 @@ public:
         Photographer::settle();
         inbox->takeFocus();
         QTest::keyClick(&inbox->panel().view(), Qt::Key_A, Qt::ShiftModifier);
-        shootAndClose(u"decideSeveralDialog"_s, u"approve-alike-access"_s);
+        shootAndClose(u"decisionDialog"_s, u"approve-alike-access"_s);
         m_fixture.broker.sql("UPDATE sessions SET proven_at = now()");
         post(u"requests/%1/emergency"_s.arg(m_access), u"li"_s,
              R"({"reason":"No payment has gone through since 03:10."})");
         completeRead(m_fixture.broker, m_agent, m_access, {{u"PASSWORD"_s, "changeme"}});
         show(*inbox, m_access, u"inbox-review"_s);
         clickOn(inbox, u"emergency"_s);
-        shootAndClose(u"emergencyDialog"_s, u"review"_s);
+        shootAndClose(u"decisionDialog"_s, u"review"_s);
         m_fixture.session().signOut();
     }
 

@@ -35,7 +35,7 @@ void photographVotes(ConsoleFixture &fixture, Photographer &photographer)
     chooseRow(inbox, u"billing/staging/database"_s);
     photographer.shoot(u"console-alike"_s);
     clickOn(inbox, u"approve"_s);
-    auto *several = fixture.dialog<QDialog>(u"decideSeveralDialog"_s);
+    auto *several = fixture.dialog<QDialog>(u"decisionDialog"_s);
     photographer.shoot(*several, u"console-approve-alike"_s);
     fixture.session().signOut();
 }

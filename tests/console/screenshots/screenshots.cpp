@@ -20,7 +20,7 @@
 #include "console/pages/records.h"
 #include "console/policies/policy_simulator.h"
 #include "console/requests/decide/comment_dialog.h"
-#include "console/requests/decide/decide_request_dialog.h"
+#include "console/requests/decide/decision_dialog.h"
 #include "console/requests/inbox/inbox_page.h"
 #include "console/requests/reveal/reveal_dialog.h"
 #include "console/requests/submit/submit_request_dialog.h"
@@ -117,9 +117,9 @@ public:
         tabs->setCurrentIndex(2);
         shoot(u"inbox-rule"_s);
         test::clickOn(inbox, u"details"_s);
-        open<console::DecideRequestDialog>(inbox, u"reject"_s, u"reject"_s);
+        open<console::DecisionDialog>(inbox, u"reject"_s, u"reject"_s);
         test::clickOn(inbox, u"approve"_s);
-        auto *approve = m_fixture.dialog<console::DecideRequestDialog>();
+        auto *approve = m_fixture.dialog<console::DecisionDialog>();
         shoot(*approve, u"approve"_s);
         test::clickOn(approve, u"send"_s);
         test::Photographer::settle();
@@ -143,7 +143,7 @@ public:
         reveal(*page);
         page->open(m_data.pendingRequest);
         test::Photographer::settle();
-        open<console::ConfirmDialog>(page, u"withdraw"_s, u"withdraw"_s);
+        open<console::DecisionDialog>(page, u"withdraw"_s, u"withdraw"_s);
         submit(*page);
         page->open(u"status=failed&days=7"_s);
         shoot(u"requests-failed"_s);
@@ -184,7 +184,7 @@ public:
         auto *inbox = m_fixture.page<console::InboxPage>(u"inbox"_s);
         inbox->open(corrected);
         shoot(u"inbox-later"_s);
-        open<console::DecideRequestDialog>(inbox, u"approve"_s, u"approve-later"_s);
+        open<console::DecisionDialog>(inbox, u"approve"_s, u"approve-later"_s);
         m_fixture.session().signOut();
     }
 

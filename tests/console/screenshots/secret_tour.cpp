@@ -129,7 +129,7 @@ public:
         inbox->open(m_misspelt);
         m_photographer.shoot(u"inbox-keys"_s);
         clickOn(inbox, u"approve"_s);
-        shootAndClose(u"decideRequestDialog"_s, u"approve-keys"_s);
+        shootAndClose(u"decisionDialog"_s, u"approve-keys"_s);
         console::Page *page = openSecret();
         m_photographer.shoot(u"secret"_s);
         clickOn(page, u"wholeHistory"_s);

@@ -1,5 +1,5 @@
 // Which events make the console load what.
-#include "console/requests/decide/decide_request_dialog.h"
+#include "console/requests/decide/decision_dialog.h"
 #include "console/requests/inbox/inbox_page.h"
 #include "console/session/event_effects.h"
 #include "shared/core/uuid_text.h"
@@ -279,7 +279,7 @@ private Q_SLOTS:
         WatchedInbox watched;
         ConsoleFixture &fixture = watched.fixture;
         test::clickOn(watched.inbox, u"approve"_s);
-        auto *dialog = fixture.dialog<console::DecideRequestDialog>();
+        auto *dialog = fixture.dialog<console::DecisionDialog>();
         QVERIFY(watched.loadsAfterAnEvent());
         dialog->reject();
         QVERIFY(!watched.loadsAfterAnEvent());
@@ -312,7 +312,7 @@ private Q_SLOTS:
         const QString next = askForOtherSecret(watched.fixture.broker);
         watched.recorder->callsAfter(u"request.submit"_s);
         test::clickOn(watched.inbox, u"approve"_s);
-        auto *dialog = watched.fixture.dialog<console::DecideRequestDialog>();
+        auto *dialog = watched.fixture.dialog<console::DecisionDialog>();
         QTRY_VERIFY(ConsoleFixture::child<QPushButton>(dialog, u"send"_s)->isEnabled());
         test::clickOn(dialog, u"send"_s);
         const QStringList calls = watched.recorder->callsAfter(u"request.approve"_s);

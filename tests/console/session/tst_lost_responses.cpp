@@ -5,8 +5,7 @@
 #include "console/identity/set_password_dialog.h"
 #include "console/login/change_password_dialog.h"
 #include "console/pages/object_page.h"
-#include "console/requests/decide/decide_request_dialog.h"
-#include "console/requests/decide/emergency_dialog.h"
+#include "console/requests/decide/decision_dialog.h"
 #include "console/requests/inbox/inbox_page.h"
 #include "console/requests/reveal/reveal_dialog.h"
 #include "console/requests/submit/submit_request_dialog.h"
@@ -50,14 +49,14 @@ template <typename Dialog> void waitForProblem(Dialog *dialog)
         qFatal("nothing is said");
 }
 
-console::DecideRequestDialog *openApprove(Fixture &fixture)
+console::DecisionDialog *openApprove(Fixture &fixture)
 {
     auto *inbox = fixture.page<console::InboxPage>(u"inbox"_s);
     auto *approve = ConsoleFixture::child<QPushButton>(inbox, u"approve"_s);
     if (!ConsoleFixture::waitFor([&] { return approve->isVisible() && approve->isEnabled(); }))
         qFatal("nothing can be approved");
     ConsoleFixture::click(approve);
-    return fixture.dialog<console::DecideRequestDialog>();
+    return fixture.dialog<console::DecisionDialog>();
 }
 
 /// Opens a read request of `developer`, who must be signed in.
@@ -102,7 +101,7 @@ bool waitForValue(console::RevealDialog *dialog, const QString &key, std::string
 }
 
 /// Returns the button that sends the decision, as soon as it accepts input.
-QPushButton *waitForSend(console::DecideRequestDialog *dialog)
+QPushButton *waitForSend(console::DecisionDialog *dialog)
 {
     auto *send = ConsoleFixture::child<QPushButton>(dialog, u"send"_s);
     if (!ConsoleFixture::waitFor([&] { return send->isVisible() && send->isEnabled(); }))
@@ -201,20 +200,19 @@ private Q_SLOTS:
         Fixture fixture;
         const QString id = fixture.broker.submitPatch();
         fixture.signIn(u"approver"_s);
-        console::DecideRequestDialog *dialog = openApprove(fixture);
-        const QByteArray path = submits + '/' + id.toLatin1() + "/approve";
-        fixture.proxy.spoil(path, {.cut = true});
-        ConsoleFixture::click(waitForSend(dialog));
+        console::DecisionDialog *dialog = openApprove(fixture);
+        fixture.stopPolling();
+        QPushButton *send = waitForSend(dialog);
+        test::settle(fixture.session());
+        fixture.proxy.spoil("POST /api/v1/decisions", {.cut = true});
+        ConsoleFixture::click(send);
         waitForProblem(dialog);
         fixture.proxy.spoilNothing();
         QCOMPARE(fixture.broker.statusOf(id), u"approved"_s);
-        auto *send = ConsoleFixture::child<QPushButton>(dialog, u"send"_s);
+        // Only the same idempotency key makes the server accept this vote again.
         const QPointer<QDialog> open = dialog;
-        // The window may already have received the decision.
-        if (send->isVisible() && send->isEnabled()) {
-            ConsoleFixture::click(send);
-            test::waitUntilClosed(open);
-        }
+        ConsoleFixture::click(send);
+        test::waitUntilClosed(open);
         QCOMPARE(fixture.broker.count("approvals"), 1);
     }
 
@@ -225,7 +223,7 @@ private Q_SLOTS:
         fixture.broker.sql("UPDATE workflow_definitions SET min_approvers = 2");
         const QString id = fixture.broker.submitPatch();
         fixture.signIn(u"approver"_s);
-        console::DecideRequestDialog *dialog = openApprove(fixture);
+        console::DecisionDialog *dialog = openApprove(fixture);
         QPushButton *send = waitForSend(dialog);
         // The console gets no events, so it does not know of this vote.
         QCOMPARE(fixture.broker.post(u"/api/v1/requests/"_s + id + u"/approve"_s, u"zoe"_s).status,
@@ -247,25 +245,17 @@ private Q_SLOTS:
     void approvalIsDisabledUntilRequestLoads()
     {
         Fixture fixture;
-        const QString id = fixture.broker.submitPatch();
-        fixture.proxy.spoil("GET /api/v1/requests/" + id.toLatin1(), {.status = 500});
+        fixture.broker.submitPatch();
+        fixture.proxy.spoil("POST /api/v1/decisions/preview", {.status = 500});
         fixture.signIn(u"approver"_s);
-        console::DecideRequestDialog *vote = openApprove(fixture);
-        console::EmergencyDialog emergency(
-            fixture.session(), fixture.page<console::InboxPage>(u"inbox"_s)->detail().request());
-        emergency.show();
-        // No refresh may help the dialogs.
+        console::DecisionDialog *dialog = openApprove(fixture);
+        // No refresh may help the dialog.
         const QSignalBlocker noEvents(fixture.session());
-        const std::vector<console::FormDialog *> dialogs{vote, &emergency};
-        for (console::FormDialog *dialog : dialogs) {
-            QTRY_VERIFY(dialog->problem().startsWith(u"You can approve once the request has"_s));
-            QVERIFY(!ConsoleFixture::child<QPushButton>(dialog, u"send"_s)->isEnabled());
-        }
+        QTRY_VERIFY(dialog->problem().startsWith(u"You can decide once the request has"_s));
+        QVERIFY(!ConsoleFixture::child<QPushButton>(dialog, u"send"_s)->isEnabled());
         fixture.proxy.spoilNothing();
-        for (console::FormDialog *dialog : dialogs) {
-            QTRY_VERIFY(ConsoleFixture::child<QPushButton>(dialog, u"send"_s)->isEnabled());
-            QCOMPARE(dialog->problem(), QString());
-        }
+        waitForSend(dialog);
+        QCOMPARE(dialog->problem(), QString());
     }
 
     void retryAfterLostResponseDoesNotCreateDuplicateAgent()
@@ -291,8 +281,8 @@ private Q_SLOTS:
         Fixture fixture;
         fixture.broker.submitPatch();
         fixture.signIn(u"approver"_s);
-        const QPointer<console::DecideRequestDialog> dialog = openApprove(fixture);
-        auto *comment = ConsoleFixture::child<QPlainTextEdit>(dialog, u"comment"_s);
+        const QPointer<console::DecisionDialog> dialog = openApprove(fixture);
+        auto *comment = ConsoleFixture::child<QPlainTextEdit>(dialog, u"text"_s);
         comment->setPlainText(u"checked"_s);
         QPushButton *send = waitForSend(dialog);
         endSession(fixture);

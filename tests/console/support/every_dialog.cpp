@@ -25,10 +25,7 @@
 #include "console/policies/rule_list.h"
 #include "console/requests/decide/comment_dialog.h"
 #include "console/requests/decide/confirm_removal_dialog.h"
-#include "console/requests/decide/decide_batch_dialog.h"
-#include "console/requests/decide/decide_request_dialog.h"
-#include "console/requests/decide/emergency_dialog.h"
-#include "console/requests/decide/whole_set_dialog.h"
+#include "console/requests/decide/decision_dialog.h"
 #include "console/requests/reveal/reveal_dialog.h"
 #include "console/requests/submit/asked_value_dialogs.h"
 #include "console/requests/submit/change_several_dialog.h"
@@ -81,20 +78,15 @@ void addOfPeople(std::vector<std::unique_ptr<QDialog>> &dialogs, ConsoleFixture 
                                      .justification = QString(400, u'w'),
                                      .targetProviderType = u"vault"_s,
                                      .effectiveRef = u"shop/"_s + QString(200, u'x')};
-    using Decision = console::DecideRequestDialog::Decision;
-    add<console::DecideRequestDialog>(dialogs, session, request, Decision::Approve);
-    add<console::DecideRequestDialog>(dialogs, session, request, Decision::Reject);
-    for (const api::Decision decision : {api::Decision::Approve, api::Decision::Reject})
-        add<console::DecideBatchDialog>(dialogs, session, std::vector{request}, decision,
-                                        console::always(u"shop"_s));
+    api::AccessRequest pending = request;
+    pending.id = QUuid(data.pendingRequest);
+    using enum api::DecisionAction;
+    for (const api::DecisionAction action : {Approve, Reject, Withdraw, Emergency, Review})
+        add<console::DecisionDialog>(dialogs, session, action, std::vector{pending});
     api::AccessRequest member = request;
     member.setId = request.id;
     member.set = {
         .id = request.id, .size = 2, .counts = {.pending = 2}, .action = u"change 2 secrets"_s};
-    using Purpose = console::WholeSetDialog::Purpose;
-    for (const Purpose purpose : {Purpose::Reject, Purpose::Emergency})
-        add<console::WholeSetDialog>(dialogs, session, std::vector{member}, purpose,
-                                     console::always(u"shop"_s));
     add<console::UndoSetDialog>(dialogs, session, std::vector{member});
     add<console::CommentDialog>(dialogs, session, request);
     api::AccessRequest withUsers = request;
@@ -102,7 +94,6 @@ void addOfPeople(std::vector<std::unique_ptr<QDialog>> &dialogs, ConsoleFixture 
         withUsers.databaseUsers.push_back({.username = name, .mayConfirmRemoval = true});
     add<console::ConfirmRemovalDialog>(dialogs, session, withUsers);
     add<console::UndoDialog>(dialogs, session, request, console::UndoDialog::Start::FromChange);
-    add<console::EmergencyDialog>(dialogs, session, request);
     add<console::ValueLinkDialog>(dialogs, session, request.id, QStringList{u"API_KEY"_s});
     add<console::DeclineValueDialog>(dialogs, session,
                                      api::WantedValue{.effectiveRef = request.effectiveRef});
