@@ -336,6 +336,10 @@ void DecisionDialog::showEffect()
             counted(skipped, tr("request is not selected."), tr("requests are not selected.")),
             preview.partialEffectText};
     sentences += preview.notes;
+    // A single request shows this below its keys.
+    if (const auto &checks = preview.items.front().request.valueChecks;
+        checks && m_view->isSingle())
+        sentences.removeAll(checks->summaryText);
     const bool isProduction = std::ranges::any_of(
         preview.items, [](const DecisionItem &item) { return item.request.isProduction(); });
     const Tone usual = m_action == DecisionAction::Emergency ? Tone::Warning : Tone::Info;

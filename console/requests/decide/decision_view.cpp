@@ -61,33 +61,11 @@ QString actionTextOf(const AccessRequest &request)
         u"%1 %2"_s.arg(verb, keys.isEmpty() ? allKeysText(request) : keys.join(u", "_s)));
 }
 
-/// If only some values were checked, returns a note that names them, so that the result doesn't
-/// seem to cover the unchecked ones too.
-QString partialCheckText(const AccessRequest &request)
-{
-    const auto &checks = request.valueChecks;
-    return checks && checks->checkedKeys.size() < request.targetKeys.size()
-               ? oneLine(checks->summaryText)
-               : QString();
-}
-
-/// Returns a remark for a corrected request, so that an approver who read the original knows that
-/// this one is different.
-QString correctionRemarkOf(const AccessRequest &request)
-{
-    if (!request.correctsId)
-        return {};
-    return request.correction && !request.correction->changes.isEmpty()
-               ? tr("Corrected by the requester: %1")
-                     .arg(oneLine(api::withLocalTimes(request.correction->changes.join(u' '))))
-               : tr("Corrected by the requester. The keys or values may have changed.");
-}
-
 QString factsOfLine(const AccessRequest &request)
 {
     // Flatten user text to one line, so that its line breaks can't look like additional facts.
     QStringList facts{
-        actionTextOf(request), correctionRemarkOf(request), partialCheckText(request),
+        actionTextOf(request), request.correctsId ? tr("Corrected by the requester.") : QString(),
         oneLine(api::askedValueLines(request.askedValues, request.isPending()).join(u"; "_s))};
     facts.removeAll(QString());
     return facts.join(u'\n');
@@ -157,6 +135,9 @@ std::vector<CardLine> linesOfDetails(const api::DecisionPreview &preview)
 {
     std::vector<CardLine> lines;
     for (const api::DecisionDetail &detail : preview.details) {
+        // The headline already shows this.
+        if (detail.text == requesterText(preview.items.front().request))
+            continue;
         Sentence text(oneLine(api::withLocalTimes(detail.text)));
         text.addItem(oneLine(detail.subject), Emphasis::Muted);
         lines.push_back({.name = detail.label, .lead = detail.label, .text = text});
@@ -272,7 +253,11 @@ void DecisionView::setPreview(const api::DecisionPreview &preview)
         m_pane->setMaximumHeight(sizeOnScreen(*window(), {0, scaled(1000)}).height() * 3 / 10);
     } else {
         showHeadline(*m_headline, first, m_projectName);
-        m_reason->setLines({}, {lineOfReason(first, first.justification)});
+        const QString emergency =
+            first.emergency ? api::emergencyText(*first.emergency) : QString();
+        m_reason->setLines(
+            {}, {lineOfReason(first, first.justification),
+                 {.name = tr("Emergency"), .lead = tr("Emergency"), .text = oneLine(emergency)}});
         m_keys->setLines(linesOfKeys(first), linesBelowKeys(first));
     }
     showConcerns();

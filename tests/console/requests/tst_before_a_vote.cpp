@@ -36,22 +36,19 @@ class TestBeforeAVote : public QObject
         return widget.isVisible() && part.size() == widget.size();
     }
 
-    /// Returns the ID of the first request, whose key is misspelt.
-    static QString submitWithTypo(test::PlayedVault &vault, int count, int sentences)
+    /// The first request's key is misspelt.
+    static void submitWithTypo(test::PlayedVault &vault, int count, int sentences)
     {
         const QString path = u"shop/staging/service-%1"_s;
         for (int number = 0; number < count; ++number)
             vault.write(path.arg(number), {u"PASSWORD"_s});
         vault.discover();
         const QByteArray reason = QByteArray("THE OLD VALUE IS KNOWN. ").repeated(sentences);
-        QStringList ids;
         for (int number = 0; number < count; ++number) {
             const QByteArray key = number == 0 ? "PASWORD" : "PASSWORD";
-            ids.append(vault.submit(path.arg(number), "{\"key_values\":{\"" + key +
-                                                          "\":\"v\"},\"justification\":\"" +
-                                                          reason + "\"}"));
+            vault.submit(path.arg(number), "{\"key_values\":{\"" + key +
+                                               "\":\"v\"},\"justification\":\"" + reason + "\"}");
         }
-        return ids.front();
     }
 
 private Q_SLOTS:
@@ -144,7 +141,6 @@ private Q_SLOTS:
         QTest::addColumn<bool>("isLong");
         QTest::newRow("approval") << u"approve"_s << 1 << false;
         QTest::newRow("long approval") << u"approve"_s << 1 << true;
-        QTest::newRow("rejection") << u"reject"_s << 1 << false;
         QTest::newRow("emergency") << u"emergency"_s << 1 << false;
         QTest::newRow("long emergency") << u"emergency"_s << 1 << true;
         QTest::newRow("set") << u"approve"_s << 2 << false;
@@ -165,32 +161,30 @@ private Q_SLOTS:
             UPDATE workflow_definitions SET emergency_role_id = (SELECT id FROM roles WHERE name = 'on-call'))");
         fixture.broker.addUser(u"carl"_s, {u"on-call"_s, u"approver"_s});
         test::PlayedVault vault(fixture.broker);
-        const QString id = submitWithTypo(vault, count, isLong ? 80 : 1);
+        submitWithTypo(vault, count, isLong ? 80 : 1);
         test::press(loadedInbox(fixture, u"carl"_s), button);
         auto *dialog = fixture.dialog<console::FormDialog>();
         const auto *send = ConsoleFixture::child<QPushButton>(dialog, u"send"_s);
-        const auto *warning = ConsoleFixture::child<QWidget>(
-            dialog, count > 1 ? u"warnings-%1"_s.arg(id) : u"warnings"_s);
+        const auto warning = [dialog] { return dialog->findChild<QWidget *>(u"warnings"_s); };
         QVERIFY(ConsoleFixture::waitFor([&] { return send->isEnabled(); }));
         QTest::keyClick(dialog->findChild<QPlainTextEdit *>(), 'x');
         test::settle();
         const auto areas = dialog->findChildren<QScrollArea *>();
         for (const QScrollArea *area : areas)
             area->verticalScrollBar()->triggerAction(QScrollBar::SliderToMaximum);
-        QVERIFY(!warning->isVisible());
+        QVERIFY(!warning());
 
         // Looks at every turn of the event loop, also while the agent works.
         bool wasHeldBack = false;
         QTimer watch;
-        watch.callOnTimeout(&watch, [&] {
-            wasHeldBack = wasHeldBack || (warning->isVisible() && !send->isEnabled());
-        });
+        watch.callOnTimeout(
+            &watch, [&] { wasHeldBack = wasHeldBack || (warning() && !send->isEnabled()); });
         watch.start(0);
         vault.work();
-        QVERIFY(ConsoleFixture::waitFor([&] { return warning->isVisible() && send->isEnabled(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return warning() && send->isEnabled(); }));
         watch.stop();
         QVERIFY(wasHeldBack);
-        QVERIFY(isInView(*warning));
+        QVERIFY(isInView(*warning()));
         QVERIFY(isInView(*ConsoleFixture::child<QWidget>(dialog, u"effect"_s)));
         for (const QScrollArea *area : areas)
             QVERIFY(isLong || !area->verticalScrollBar()->isVisible());

@@ -1,196 +1,253 @@
-// Nobody approves past a colleague's comment. All clients run the same table of cases.
+// A confirmation shows a colleague's objection, and nobody gets past it by accident.
+// SB_TEST_PICTURES=FOLDER saves screenshots.
 #include "console/requests/inbox/inbox_page.h"
-#include "tests/architecture/source_tree.h"
+#include "console/widgets/fact_area.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/proxied_fixture.h"
 #include "tests/console/support/sample_sets.h"
+#include "tests/console/support/screen.h"
 #include "tests/console/support/settle.h"
 
-#include <QJsonArray>
-#include <QJsonDocument>
+#include <QApplication>
+#include <QDir>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 using namespace sb;
+using test::awaitOffer;
 using test::ConsoleFixture;
+using test::expectText;
 
 class TestConsoleObjections : public QObject
 {
     Q_OBJECT
 
+    static inline const QString objection = u"Do not approve. We are in a change freeze."_s;
+
     /// The console gets no events through the proxy, so it doesn't notice a late comment.
     std::unique_ptr<test::ProxiedFixture> m_fixture;
     std::unique_ptr<test::SampleShop> m_shop;
-    console::InboxPage *m_inbox = nullptr;
-    QJsonObject m_case;
-    QStringList m_ids;
-    int m_count = 0;
 
-    [[nodiscard]] QString kind() const { return m_case[u"kind"].toString(); }
-
-    [[nodiscard]] QStringList texts(QStringView member) const
+    QStringList submitSeparately(int count)
     {
-        return m_case[member].toVariant().toStringList();
-    }
-
-    void submit()
-    {
-        const QStringList refs = m_shop->addSecrets(u"shop/staging/case-%1-"_s.arg(++m_count),
-                                                    m_case[u"requests"].toInt());
-        m_ids.clear();
-        if (kind().startsWith("set"_L1))
-            m_ids = m_shop->submitSet(refs);
-        while (m_ids.size() < refs.size())
-            m_ids.append(m_shop->submit(refs[m_ids.size()], u"k8Qz3mVw"_s));
+        QStringList ids;
+        for (const QString &ref : m_shop->addSecrets(u"shop/staging/db-"_s, count))
+            ids.append(m_shop->submit(ref, u"k8Qz3mVw"_s));
         m_shop->vault.work();
+        return ids;
     }
 
-    void postComments(QStringView when)
+    QPointer<console::FormDialog> confirmationOf(const QString &offer,
+                                                 const QString &user = u"approver"_s)
     {
-        const QHash<QString, QString> users{{u"colleague"_s, u"carla"_s},
-                                            {u"other_colleague"_s, u"sam"_s},
-                                            {u"approver"_s, u"approver"_s},
-                                            {u"requester"_s, u"developer"_s}};
-        for (const QJsonValue comment : m_case[u"comments"].toArray()) {
-            if (comment[u"when"].toString() == when)
-                m_shop->comment(m_ids.at(comment[u"on"].toInt()),
-                                users.value(comment[u"by"].toString()),
-                                comment[u"text"].toString());
-        }
-    }
-
-    console::FormDialog *openConfirmation()
-    {
-        m_inbox->refresh();
+        m_fixture->signIn(user);
+        m_fixture->stopPolling();
+        auto *inbox = m_fixture->page<console::InboxPage>(u"inbox"_s);
         test::settle(m_fixture->session());
-        m_inbox->open(m_ids.front());
-        test::settle(m_fixture->session());
-        const QString action = m_case[u"action"].toString();
-        QPushButton *offer =
-            test::awaitOffer(m_inbox, kind().endsWith("emergency"_L1) ? u"emergency"_s : action);
-        if (kind() == "batch"_L1) {
-            m_inbox->window()->activateWindow();
-            if (!QTest::qWaitForWindowActive(m_inbox->window(), test::deadlineMs))
-                qFatal("the window does not become active");
-            m_inbox->panel().view().setFocus();
-            QTest::keyClick(&m_inbox->panel().view(),
-                            action == "approve"_L1 ? Qt::Key_A : Qt::Key_R, Qt::ShiftModifier);
-        } else {
-            ConsoleFixture::click(offer);
-        }
+        ConsoleFixture::click(awaitOffer(inbox, offer));
         auto *dialog = m_fixture->dialog<console::FormDialog>();
-        test::awaitOffer(dialog, u"send"_s);
+        awaitOffer(dialog, u"send"_s);
         test::settle(m_fixture->session());
-        dialog->findChild<QPlainTextEdit *>()->setPlainText(u"Checked"_s);
+        if (auto *text = dialog->findChild<QPlainTextEdit *>())
+            text->setPlainText(u"Checked"_s);
         return dialog;
     }
 
-    /// Returns the indexes of the requests that are still waiting for a decision.
-    [[nodiscard]] QStringList undecided() const
+    static void confirm(const QPointer<console::FormDialog> &dialog, const QString &button = {})
     {
-        QStringList indexes;
-        for (qsizetype at = 0; at < m_ids.size(); ++at) {
-            if (m_fixture->broker.statusOf(m_ids[at]) == "pending"_L1 &&
-                m_shop->votesOn(m_ids[at]) == 0)
-                indexes.append(QString::number(at));
-        }
-        return indexes;
+        ConsoleFixture::click(awaitOffer(dialog, u"send"_s, button));
+        test::waitUntilClosed(dialog.data());
     }
 
-    static void expectInOrder(const QWidget *dialog, const QStringList &comments)
+    [[nodiscard]] int countWith(const QByteArray &status) const
     {
-        qsizetype earlier = -1;
-        for (const QString &comment : comments) {
-            test::expectText(dialog, comment);
-            QVERIFY(std::exchange(earlier, test::visibleTextOf(dialog).indexOf(comment)) <
-                    test::visibleTextOf(dialog).indexOf(comment));
-        }
+        return m_fixture->broker.count("access_requests WHERE status = '" + status + '\'');
     }
 
-    /// After reading the comment, the approver can still decide to go ahead.
-    void approveAfterRefusal(console::FormDialog *dialog)
+    static bool isInView(QWidget *dialog, const QString &name)
     {
-        for (const QJsonValue comment : m_case[u"comments"].toArray()) {
-            auto *tick =
-                dialog->findChild<QCheckBox *>(u"tick-"_s + m_ids.at(comment[u"on"].toInt()));
-            if (!tick || tick->isHidden())
-                continue;
-            QVERIFY(!tick->isChecked());
-            tick->click();
-        }
-        const QPointer<QDialog> open = dialog;
-        ConsoleFixture::click(test::awaitOffer(dialog, u"send"_s));
-        test::waitUntilClosed(open);
-        QCOMPARE(undecided(), texts(u"held_back"));
+        QWidget *part = ConsoleFixture::child<QWidget>(dialog, name);
+        QRect shown = part->rect();
+        for (const QWidget *each = part; !each->isWindow(); each = each->parentWidget())
+            shown = shown.translated(each->pos()) & each->parentWidget()->rect();
+        return part->isVisible() && shown.size() == part->size();
+    }
+
+    static void savePicture(QWidget *dialog, const QString &name)
+    {
+        test::settle();
+        if (const QString folder = qEnvironmentVariable("SB_TEST_PICTURES"); !folder.isEmpty())
+            QVERIFY(dialog->grab().save(QDir(folder).filePath(name + u".png"_s)));
     }
 
 private Q_SLOTS:
 
-    void initTestCase()
+    void init()
     {
         m_fixture = std::make_unique<test::ProxiedFixture>();
         m_shop = std::make_unique<test::SampleShop>(m_fixture->broker);
-        m_fixture->signIn(u"approver"_s);
-        m_fixture->stopPolling();
-        m_inbox = m_fixture->page<console::InboxPage>(u"inbox"_s);
     }
 
     void cleanup()
-    {
-        if (auto *dialog = qobject_cast<QDialog *>(QApplication::activeModalWidget()))
-            dialog->reject();
-        // Otherwise, the next case would propose these too.
-        for (const QString &index : undecided())
-            QCOMPARE(m_fixture->broker
-                         .post(u"/api/v1/requests/%1/cancel"_s.arg(m_ids.at(index.toInt())),
-                               u"developer"_s)
-                         .status,
-                     200);
-    }
-
-    void cleanupTestCase()
     {
         m_shop.reset();
         m_fixture.reset();
     }
 
-    void objectionHandlingMatchesSharedContractCases_data()
+    void repeatedInputDoesNotConfirmANewObjection_data()
     {
-        QTest::addColumn<QJsonObject>("given");
-        QFile table(test::sourceRoot() + u"/tests/contract/objection_cases.json"_s);
-        QVERIFY(table.open(QIODevice::ReadOnly));
-        const QJsonArray cases = QJsonDocument::fromJson(table.readAll())[u"cases"].toArray();
-        QVERIFY(!cases.isEmpty());
-        for (const QJsonValue each : cases)
-            QTest::newRow(qPrintable(each[u"name"].toString())) << each.toObject();
+        QTest::addColumn<QString>("offer");
+        QTest::addColumn<bool>("isClick");
+        QTest::newRow("approval, clicks") << u"approve"_s << true;
+        QTest::newRow("approval, keys") << u"approve"_s << false;
+        QTest::newRow("emergency, keys") << u"emergency"_s << false;
     }
 
-    void objectionHandlingMatchesSharedContractCases()
+    void repeatedInputDoesNotConfirmANewObjection()
     {
-        QFETCH(const QJsonObject, given);
-        m_case = given;
-        // All rows share one login, and an emergency approval needs a recent one.
-        m_fixture->broker.sql("UPDATE sessions SET proven_at = now()");
-        submit();
-        postComments(u"before");
-        const QPointer<console::FormDialog> dialog = openConfirmation();
-        expectInOrder(dialog, texts(u"shown"));
-        for (const QString &text : texts(u"not_shown"))
-            QVERIFY(!test::visibleTextOf(dialog).contains(text));
-        QPushButton *send = test::awaitOffer(dialog, u"send"_s);
-        postComments(u"during");
-        ConsoleFixture::click(send);
-        if (texts(u"refused").isEmpty()) {
-            test::waitUntilClosed(dialog.data());
-            QCOMPARE(undecided(), texts(u"held_back"));
-            return;
+        QFETCH(const QString, offer);
+        QFETCH(const bool, isClick);
+        const QString id = submitSeparately(1).front();
+        const auto dialog = confirmationOf(offer);
+        m_shop->comment(id, u"carla"_s, objection);
+        m_shop->comment(id, u"developer"_s, u"Wait, wrong secret!"_s);
+        QPushButton *send = awaitOffer(dialog, u"send"_s);
+        // Keep pressing for longer than one pause after the comments have appeared.
+        for (int left = 12; left > 0 && dialog;) {
+            if (isClick)
+                QTest::mouseClick(send, Qt::LeftButton);
+            else
+                QTest::keyClick(dialog->focusWidget(), Qt::Key_Return, Qt::ControlModifier);
+            left -= test::visibleTextOf(dialog).contains(objection) ? 1 : 0;
+            QTest::qWait(100);
         }
-        QTRY_VERIFY(dialog && !dialog->problem().isEmpty());
-        expectInOrder(dialog, texts(u"shown_after_refusal"));
-        QCOMPARE(undecided(), texts(u"refused"));
-        approveAfterRefusal(dialog);
+        QCOMPARE(countWith("pending"), 1);
+        expectText(dialog, u"New · developer (developer@example.org) commented:\nWait, wrong"_s);
+        QVERIFY(dialog->problem().contains(u"has a new comment"_s));
+        QVERIFY(isInView(dialog, u"colleagueComment"_s));
+        QVERIFY(!qobject_cast<QPushButton *>(dialog->focusWidget()));
+        awaitOffer(dialog, u"send"_s);
+        savePicture(dialog, u"late-"_s + offer);
+        confirm(dialog);
+        QCOMPARE(countWith("approved"), 1);
+    }
+
+    void objectionFromARefreshDoesNotCountAsRead()
+    {
+        const QString id = submitSeparately(1).front();
+        const auto dialog = confirmationOf(u"approve"_s);
+        m_shop->comment(id, u"carla"_s, objection);
+        Q_EMIT m_fixture->session().refreshDue();
+        expectText(dialog, objection);
+        ConsoleFixture::click(awaitOffer(dialog, u"send"_s));
+        QTRY_VERIFY(!dialog || dialog->problem().startsWith(u"Nothing was saved."_s));
+        QCOMPARE(countWith("pending"), 1);
+        confirm(dialog);
+        QCOMPARE(countWith("approved"), 1);
+    }
+
+    void objectionIsShownWithTheKeysOfOneRequest()
+    {
+        const QString id =
+            m_shop->submit(m_shop->addSecrets(u"shop/prod/db-"_s, 1).front(), u"k8Qz3mVw"_s);
+        m_shop->vault.work();
+        m_shop->comment(id, u"carla"_s, objection);
+        const auto dialog = confirmationOf(u"approve"_s);
+        savePicture(dialog, u"one"_s);
+        for (const QString &name : {u"colleagueComment"_s, u"cardItem"_s, u"effect"_s})
+            QVERIFY2(isInView(dialog, name), qPrintable(name));
+        confirm(dialog, u"&Approve"_s);
+    }
+
+    void lateObjectionLeavesOutOneOfSimilarRequests()
+    {
+        const QStringList ids = submitSeparately(5);
+        const auto dialog = confirmationOf(u"approve"_s);
+        m_shop->comment(ids[3], u"carla"_s, objection);
+        ConsoleFixture::click(awaitOffer(dialog, u"send"_s, u"&Approve 5 requests"_s));
+        awaitOffer(dialog, u"send"_s, u"&Approve 4 requests"_s);
+        savePicture(dialog, u"similar"_s);
+        QCOMPARE(countWith("pending"), 5);
+        QVERIFY(isInView(dialog, u"colleagueComment"_s) && isInView(dialog, u"line-"_s + ids[3]));
+        confirm(dialog);
+        QCOMPARE(countWith("approved"), 4);
+        QCOMPARE(m_shop->votesOn(ids[3]), 0);
+    }
+
+    void worstConcernAndMemberOfLargeSetAreInView_data()
+    {
+        QTest::addColumn<QString>("offer");
+        QTest::addColumn<int>("comments");
+        QTest::newRow("approval") << u"approve"_s << 1;
+        QTest::newRow("many comments") << u"approve"_s << 12;
+        QTest::newRow("emergency") << u"emergency"_s << 1;
+    }
+
+    void worstConcernAndMemberOfLargeSetAreInView()
+    {
+        QFETCH(const QString, offer);
+        QFETCH(const int, comments);
+        const QStringList ids =
+            m_shop->submitSet(m_shop->addSecrets(u"shop/prod/service-"_s, 48) +
+                                  QStringList{u"shop/prod/mail"_s, u"shop/prod/sms"_s},
+                              {{30, u"changeme"_s}});
+        for (int number = 0; number < comments; ++number)
+            m_shop->comment(ids[30], u"carla"_s, objection + QString(number, u'!'));
+        const auto dialog = confirmationOf(offer);
+        savePicture(dialog, u"set-of-50-%1-%2"_s.arg(offer).arg(comments));
+        const QWidget *worst =
+            dialog->findChild<console::LimitedArea *>()->widget()->layout()->itemAt(0)->widget();
+        QCOMPARE(worst->visibleRegion().boundingRect().top(), 0);
+        QVERIFY(worst->visibleRegion().boundingRect().height() >= std::min(worst->height(), 100));
+        for (const QString &name : {QString(u"line-"_s + ids[30]), u"text"_s, u"effect"_s})
+            QVERIFY2(isInView(dialog, name), qPrintable(name));
+    }
+
+    void wholeSetIsReviewedWithItsObjection()
+    {
+        const QStringList ids = m_shop->submitSet(m_shop->addSecrets(u"shop/prod/db-"_s, 3));
+        m_shop->comment(ids[1], u"carla"_s, objection);
+        confirm(confirmationOf(u"emergency"_s, u"sam"_s));
+        m_fixture->session().signOut();
+        const auto dialog = confirmationOf(u"emergency"_s);
+        expectText(dialog, objection);
+        savePicture(dialog, u"review"_s);
+        confirm(dialog, u"Close 3 re&views"_s);
+        QCOMPARE(m_fixture->broker.count("emergencies WHERE review_comment = 'Checked'"), 3);
+    }
+
+    void oneConfirmationCoversASetOfReads_data()
+    {
+        QTest::addColumn<QString>("offer");
+        QTest::addColumn<QString>("user");
+        QTest::addColumn<QByteArray>("status");
+        QTest::newRow("withdraw") << u"withdraw"_s << u"developer"_s << "cancelled"_ba;
+        QTest::newRow("emergency") << u"emergency"_s << u"approver"_s << "approved"_ba;
+    }
+
+    void oneConfirmationCoversASetOfReads()
+    {
+        QFETCH(const QString, offer);
+        QFETCH(const QString, user);
+        QFETCH(const QByteArray, status);
+        std::vector<std::pair<QString, QByteArray>> reads;
+        for (const QString &ref : m_shop->addSecrets(u"shop/prod/db-"_s, 3))
+            reads.emplace_back(ref, R"({"target_keys":["PASSWORD"]})");
+        m_shop->vault.submitSet(reads);
+        m_shop->vault.work();
+        const auto dialog = confirmationOf(offer, user);
+        savePicture(dialog, u"reads-"_s + offer);
+        confirm(dialog);
+        QCOMPARE(countWith(status), 3);
     }
 };
 
-QTEST_MAIN(TestConsoleObjections)
+int main(int argc, char *argv[])
+{
+    const test::OffscreenDisplay display({1024, 600});
+    const QApplication application(argc, argv);
+    TestConsoleObjections test;
+    return QTest::qExec(&test, argc, argv);
+}
+
 #include "tst_console_objections.moc"

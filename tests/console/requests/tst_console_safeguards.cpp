@@ -318,8 +318,7 @@ private Q_SLOTS:
         test::settle(fixture.session());
         rotate(shop, refs[0]);
         press(dialog, u"send"_s);
-        const auto *warnings = ConsoleFixture::child<QLabel>(dialog, u"warnings-"_s + ids[0]);
-        QTRY_VERIFY(warnings->isVisible() && warnings->text().contains(u"overwrite"_s));
+        expectText(dialog, u"overwrite"_s);
         savePicture(dialog, u"set-newer-value"_s);
         QCOMPARE(fixture.broker.statusOf(ids[1]), u"pending"_s);
     }
@@ -344,7 +343,8 @@ private Q_SLOTS:
         const test::Reply failed = fixture.broker.post(path, u"carla"_s);
         const QString reason = failed.object()[u"failure_reason"].toString();
         QVERIFY2(!reason.isEmpty(), failed.body.constData());
-        fixture.proxy.spoil("POST " + path.toUtf8(), {.status = 200, .body = failed.body});
+        fixture.proxy.spoil("POST /api/v1/decisions",
+                            {.status = 200, .body = '[' + failed.body + ']'});
         press(dialog, u"send"_s);
         QTRY_VERIFY(inbox->notice().contains(reason.left(20)));
         QCOMPARE(inbox->notices().shown().tone, console::Tone::Bad);

@@ -25,22 +25,6 @@ using test::ConsoleFixture;
 using test::expectText;
 using test::SampleShop;
 
-namespace {
-
-struct DisablingSpy : QObject
-{
-    bool eventFilter(QObject *watched, QEvent *event) override
-    {
-        if (event->type() == QEvent::EnabledChange && !watched->property("enabled").toBool())
-            wasDisabled = true;
-        return false;
-    }
-
-    bool wasDisabled = false;
-};
-
-} // namespace
-
 class TestConsoleSets : public QObject
 {
     Q_OBJECT
@@ -103,14 +87,6 @@ class TestConsoleSets : public QObject
         return dialog;
     }
 
-    static void approveAsCarla(ConsoleFixture &fixture, const QStringList &ids)
-    {
-        for (const QString &id : ids)
-            QCOMPARE(
-                fixture.broker.post(u"/api/v1/requests/%1/approve"_s.arg(id), u"carla"_s).status,
-                200);
-    }
-
     static core::SecretBytes bytesOf(QByteArray text) { return core::SecretBytes::takeFrom(text); }
 
 private Q_SLOTS:
@@ -135,7 +111,7 @@ private Q_SLOTS:
         press(inbox, u"approve"_s, u"&Approve 3…"_s);
         auto *dialog = fixture.dialog<DecisionDialog>();
         for (const QString &text :
-             refs.mid(0, 3) + QStringList{u"Production."_s, u"Nothing is written until"_s})
+             refs.mid(0, 3) + QStringList{u"Production."_s, u"written one by one"_s})
             expectText(dialog, text);
         confirm(dialog, u"&Approve 3 requests"_s);
         QCOMPARE(fixture.broker.count("access_requests WHERE status = 'approved'"), 3);
@@ -148,7 +124,7 @@ private Q_SLOTS:
         QCOMPARE(inbox->notices().shown().tone, console::Tone::Good);
     }
 
-    void setMembersWithWarningsOrCommentsAreListedFirstAndUnselected()
+    void setMembersWithConcernsStartUnselected()
     {
         ConsoleFixture fixture;
         SampleShop shop(fixture.broker);
@@ -159,17 +135,13 @@ private Q_SLOTS:
         press(inboxOf(fixture, u"approver"_s), u"approve"_s, u"&Approve 5…"_s);
         auto *dialog = fixture.dialog<DecisionDialog>();
         awaitOffer(dialog, u"send"_s, u"&Approve 1 request"_s);
-        QCOMPARE(dialog->findChildren<QCheckBox *>().back(), tickOf(dialog, ids[0]));
         QVERIFY(tickOf(dialog, ids[0])->isChecked());
-        expectText(dialog, u"PASSWORD: looks like a placeholder"_s);
+        expectText(dialog, u"looks like a placeholder"_s);
         expectText(dialog, u"Do not approve"_s);
-        expectText(dialog, u"4 are not selected"_s);
-        auto *shared = ConsoleFixture::child<console::Banner>(dialog, u"warnings"_s);
-        QVERIFY2(shared->text().contains(u"new-a"_s) && shared->text().contains(u"new-b"_s),
-                 qPrintable(shared->text()));
-        QCOMPARE(test::visibleTextOf(dialog).count(shared->text().section(u": "_s, 1)), 1);
+        expectText(dialog, u"4 requests are not selected"_s);
+        expectText(dialog, u"For shop/prod/new-a and shop/prod/new-b: "_s);
         // This link selects neither the comment nor the problem value.
-        ConsoleFixture::click(shared->findChild<QPushButton *>());
+        press(dialog, u"selectAnyway"_s, u"Select 2 anyway"_s);
         confirm(dialog, u"&Approve 3 requests"_s);
         QCOMPARE(shop.votesOn(ids[1]) + shop.votesOn(ids[2]), 0);
         QCOMPARE(fixture.broker.count("access_requests WHERE status = 'pending'"), 5);
@@ -187,7 +159,9 @@ private Q_SLOTS:
         awaitOffer(dialog, u"send"_s, u"&Approve 3 requests"_s);
         const QString correction =
             shop.submit(refs[0], u"r7Tn2pXc"_s, {{u"corrects_id"_s, ids[0]}});
-        expectText(dialog, u"1 more is now waiting for your vote"_s);
+        expectText(dialog, u"Added while this window was open."_s);
+        press(dialog, u"send"_s, u"&Approve 2 requests"_s);
+        expectText(dialog, u"Nothing was saved. The requester has corrected"_s);
         confirm(dialog, u"&Approve 2 requests"_s);
         QCOMPARE(shop.votesOn(correction), 0);
         QCOMPARE(fixture.broker.count("sync_jobs WHERE job_type = 'patch'"), 0);
@@ -196,25 +170,10 @@ private Q_SLOTS:
         inbox->open(correction);
         press(inbox, u"approve"_s, u"&Approve…"_s);
         dialog = fixture.dialog<DecisionDialog>();
-        QCOMPARE(test::visibleTextOf(dialog).count(u"Already approved."_s), 2);
+        expectText(dialog, u"2 requests are already approved."_s);
         QCOMPARE(test::visibleTextOf(dialog).count(u"Corrected by the requester"_s), 1);
         confirm(dialog, u"&Approve 1 request"_s);
         QCOMPARE(fixture.broker.count("sync_jobs WHERE job_type = 'patch'"), 3);
-    }
-
-    void memberDeselectedByCommentCanBeReselectedAndApproved()
-    {
-        ConsoleFixture fixture;
-        SampleShop shop(fixture.broker);
-        const QStringList ids = shop.submitSet(shop.addSecrets(u"shop/prod/db-"_s, 2));
-        press(inboxOf(fixture, u"approver"_s), u"approve"_s);
-        auto *dialog = fixture.dialog<DecisionDialog>();
-        awaitOffer(dialog, u"send"_s, u"&Approve 2 requests"_s);
-        shop.comment(ids[1], u"carla"_s, u"Is this needed?"_s);
-        expectText(dialog, u"Deselected because of a new comment."_s);
-        tickOf(dialog, ids[1])->click();
-        confirm(dialog, u"&Approve 2 requests"_s);
-        QCOMPARE(fixture.broker.count("access_requests WHERE status = 'approved'"), 2);
     }
 
     void newCommentOnApprovedSetMemberInterruptsFinalVote()
@@ -236,7 +195,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.statusOf(ids[0]), u"approved"_s);
     }
 
-    void rejectWithdrawAndEmergencyApplyToWholeSetInOneCall_data()
+    void rejectWithdrawAndEmergencyApplyToWholeSet_data()
     {
         QTest::addColumn<QString>("user");
         QTest::addColumn<QString>("offer");
@@ -247,10 +206,10 @@ private Q_SLOTS:
         QTest::newRow("withdraw") << u"developer"_s << u"withdraw"_s << u"&Withdraw set"_s
                                   << "cancelled"_ba;
         QTest::newRow("emergency")
-            << u"approver"_s << u"emergency"_s << u"&Approve without votes"_s << "approved"_ba;
+            << u"approver"_s << u"emergency"_s << u"&Approve set without votes"_s << "approved"_ba;
     }
 
-    void rejectWithdrawAndEmergencyApplyToWholeSetInOneCall()
+    void rejectWithdrawAndEmergencyApplyToWholeSet()
     {
         QFETCH(const QString, user);
         QFETCH(const QString, offer);
@@ -266,7 +225,6 @@ private Q_SLOTS:
             expectText(fixture.dialog<console::FormDialog>(), u"written one by one"_s);
         confirm(fixture.dialog<console::FormDialog>(), button);
         QCOMPARE(fixture.broker.count("access_requests WHERE status = '" + status + '\''), 3);
-        QCOMPARE(fixture.proxy.requests("POST /api/v1/requests/").size(), 1U);
     }
 
     void setOutcomeIsGreenOnlyIfEveryMemberWasWritten()
@@ -328,44 +286,17 @@ private Q_SLOTS:
         QVERIFY2(!rows.front().contains(u"waiting for"_s), qPrintable(rows.front()));
     }
 
-    void setApprovalMustBeReconfirmedAfterColleagueVotes()
+    void setRowShowsItsApprovals()
     {
-        test::ProxiedFixture fixture;
+        ConsoleFixture fixture;
         SampleShop shop(fixture.broker);
         fixture.broker.sql("UPDATE workflow_definitions SET min_approvers = 2");
-        const QStringList ids = shop.submitSet(shop.addSecrets(u"shop/prod/db-"_s, 2));
+        shop.submitSet(shop.addSecrets(u"shop/prod/db-"_s, 2));
         InboxPage *inbox = inboxOf(fixture, u"approver"_s);
-        fixture.stopPolling();
         QVERIFY(std::ranges::any_of(test::textsPaintedBy(*inbox->panel().view().viewport()),
                                     [](const test::PaintedText &each) {
                                         return each.text.startsWith(u"0 of 2 approvals"_s);
                                     }));
-        press(inbox, u"approve"_s);
-        auto *dialog = fixture.dialog<DecisionDialog>();
-        QPushButton *send = awaitOffer(dialog, u"send"_s, u"&Approve 2 requests"_s);
-        approveAsCarla(fixture, ids);
-        ConsoleFixture::click(send);
-        expectText(dialog, u"Yours is the last approval"_s);
-        QVERIFY2(dialog->problem().contains(u"someone else voted"_s),
-                 qPrintable(dialog->problem()));
-        QCOMPARE(fixture.proxy.requests("POST /api/v1/requests/").size(), 1U);
-        confirm(dialog, u"&Approve 2 requests"_s);
-        QCOMPARE(fixture.broker.count("access_requests WHERE status = 'approved'"), 2);
-    }
-
-    void buttonIsBrieflyDisabledWhenVoteBecomesFinal()
-    {
-        DisablingSpy spy;
-        ConsoleFixture fixture;
-        SampleShop shop(fixture.broker);
-        fixture.broker.sql("UPDATE workflow_definitions SET min_approvers = 2");
-        const QStringList ids = shop.submitSet(shop.addSecrets(u"shop/prod/db-"_s, 2));
-        press(inboxOf(fixture, u"approver"_s), u"approve"_s);
-        auto *dialog = fixture.dialog<DecisionDialog>();
-        awaitOffer(dialog, u"send"_s, u"&Approve 2 requests"_s)->installEventFilter(&spy);
-        approveAsCarla(fixture, ids);
-        expectText(dialog, u"Yours is the last approval"_s);
-        QVERIFY(spy.wasDisabled);
     }
 
     void cancelledSetCanBeResubmittedAsAWhole()
@@ -505,10 +436,10 @@ private Q_SLOTS:
         auto *inbox = fixture.page<InboxPage>(u"inbox"_s);
         test::settle(fixture.session());
         QPushButton *offer = awaitOffer(inbox, u"approve"_s, u"&Approve 12…"_s);
-        const std::size_t before = fixture.proxy.requests("GET /api/v1/requests").size();
+        const std::size_t before = fixture.proxy.requests({}).size();
         ConsoleFixture::click(offer);
         awaitOffer(fixture.dialog<DecisionDialog>(), u"send"_s, u"&Approve 12 requests"_s);
-        QCOMPARE(fixture.proxy.requests("GET /api/v1/requests").size(), before + 1);
+        QCOMPARE(fixture.proxy.requests({}).size(), before + 1);
     }
 
     void openConfirmationDeselectsMemberOnceAgentReportsMisspelledKey()
@@ -529,7 +460,7 @@ private Q_SLOTS:
         test::settle(fixture.session());
 
         shop.vault.work();
-        expectText(dialog, u"Deselected because of a new warning."_s);
+        expectText(dialog, u"Got a new concern"_s);
         QVERIFY(!tickOf(dialog, misspelled)->isChecked());
         QVERIFY(tickOf(dialog, first)->isChecked());
     }

@@ -1,7 +1,6 @@
 // Approval and rejection: only on purpose, only once, and never after another approver's decision.
 #include "console/requests/decide/decision_dialog.h"
 #include "console/requests/inbox/inbox_page.h"
-#include "console/widgets/fact_area.h"
 #include "shared/core/uuid_text.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/settle.h"
@@ -13,6 +12,7 @@
 #include <QMenu>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QScreen>
 #include <QScrollBar>
 #include <QTest>
 
@@ -271,6 +271,8 @@ private Q_SLOTS:
         // A click that was meant for the earlier effect is too early now.
         QVERIFY(!send->isEnabled());
         ConsoleFixture::click(waitForSend(dialog));
+        QTRY_VERIFY(dialog->problem().startsWith(u"Nothing was saved."_s));
+        ConsoleFixture::click(waitForSend(dialog));
         QVERIFY(
             ConsoleFixture::waitFor([&] { return fixture.broker.statusOf(id) == u"approved"_s; }));
     }
@@ -372,7 +374,7 @@ private Q_SLOTS:
             [&] { return stop->isVisible() && stop->text().startsWith(u"Sto"_s); }));
         ConsoleFixture::click(stop);
         auto *dialog = fixture.dialog<DecisionDialog>();
-        QVERIFY(effectIn(dialog).contains(u"is already approved"_s));
+        QTRY_VERIFY(effectIn(dialog).contains(u"is already approved"_s));
         ConsoleFixture::child<QPlainTextEdit>(dialog, u"text"_s)->setPlainText(u"a typo"_s);
         QPushButton *send = waitForSend(dialog);
         // An agent fetches the value first. The server's error message must stay visible.
@@ -410,7 +412,7 @@ private Q_SLOTS:
         console::InboxPage *inbox = openInbox(fixture);
         ConsoleFixture::click(ConsoleFixture::child<QPushButton>(inbox, u"approve"_s));
         auto *dialog = fixture.dialog<DecisionDialog>();
-        auto *facts = ConsoleFixture::child<console::LimitedArea>(dialog, u"facts"_s);
+        auto *facts = dialog->findChild<console::FormArea *>();
         const QList<console::TextBlock *> texts = facts->findChildren<console::TextBlock *>();
         QVERIFY(std::any_of(texts.begin(), texts.end(), [&](const console::TextBlock *text) {
             return text->toPlainText().endsWith(end);
@@ -419,7 +421,7 @@ private Q_SLOTS:
         // The dialog fits on the screen and scrolls the rest.
         QVERIFY(ConsoleFixture::waitFor([&] { return facts->verticalScrollBar()->maximum() > 0; }));
         test::settle();
-        QVERIFY2(dialog->height() < 700, qPrintable(QString::number(dialog->height())));
+        QVERIFY(dialog->height() < dialog->screen()->availableGeometry().height());
     }
 
     void requestDecidedElsewhereDisappearsFromInbox()

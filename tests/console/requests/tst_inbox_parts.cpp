@@ -371,6 +371,7 @@ private Q_SLOTS:
         QCOMPARE(factIn(inbox, u"Step"_s), odd + u" (admin@example.org) commented."_s);
         QCOMPARE(ConsoleFixture::child<TextBlock>(inbox, u"quote"_s)->toPlainText(), odd);
         test::clickOn(inbox, u"approve"_s);
+        test::settle(fixture.session());
         for (QWidget *view :
              std::initializer_list<QWidget *>{inbox, fixture.dialog<DecisionDialog>()}) {
             QCOMPARE(factIn(view, u"Request"_s), odd + u" wants to change 1 key in app/"_s + odd);

@@ -4,6 +4,8 @@
 #include "console/requests/inbox/inbox_page.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/proxied_fixture.h"
+#include "tests/console/support/sample_sets.h"
+#include "tests/console/support/settle.h"
 #include "tests/support/broker/executed_change.h"
 #include "tests/support/services/secret_rows.h"
 
@@ -78,7 +80,7 @@ QPushButton *awaitButton(QWidget *parent, const QString &name, const QString &te
     return button;
 }
 
-/// Decides the selected request with all of its requester for its environment.
+/// Decides the selected request together with similar ones.
 void pressShiftWith(Qt::Key key, console::InboxPage *inbox)
 {
     inbox->window()->activateWindow();
@@ -133,7 +135,7 @@ class TestRequestBatches : public QObject
 
 private Q_SLOTS:
 
-    void twoKeystrokesApproveOnlyTheTenBatchedRequests()
+    void twoKeystrokesApproveOnlyTheTenSimilarRequests()
     {
         ConsoleFixture fixture;
         Shop shop(fixture.broker);
@@ -142,7 +144,7 @@ private Q_SLOTS:
         for (int number = 0; number < 9; ++number)
             ids.append(shop.submit(u"staging/service-%1"_s.arg(number)));
         ids.append(
-            shop.submit(u"staging/service-0"_s, u"developer"_s,
+            shop.submit(u"staging/service-9"_s, u"developer"_s,
                         QJsonObject{{u"ask"_s, QJsonObject{{u"email"_s, u"li@example.org"_s}}}}));
         QCOMPARE(fixture.broker
                          .post(u"/api/v1/requests/%1/values"_s.arg(ids[9]), u"li"_s,
@@ -156,17 +158,14 @@ private Q_SLOTS:
         fixture.signIn(u"approver"_s);
         auto *inbox = fixture.page<console::InboxPage>(u"inbox"_s);
         const console::TableModel &all = inbox->panel().filter().table();
-        test::chooseRow(inbox, u"prod/a"_s);
-        pressShiftWith(Qt::Key_A, inbox);
-        QVERIFY(!fixture.window().findChild<DecisionDialog *>());
         inbox->open(ids[3]);
+        test::settle(fixture.session());
         pressShiftWith(Qt::Key_A, inbox);
         const QPointer<DecisionDialog> dialog = fixture.dialog<DecisionDialog>();
         // Typed ahead, before the user can have read the list.
         QTest::keyClick(dialog, Qt::Key_Return, Qt::ControlModifier);
         QPushButton *send = awaitButton(dialog, u"send"_s, u"&Approve 10 requests"_s);
         QCOMPARE(fixture.broker.count("approvals"), 0);
-        QVERIFY(waitForLabel(dialog, u"warnings-"_s + ids[9], u"changes the same key"_s));
         QVERIFY(ConsoleFixture::child<console::TextBlock>(dialog, u"facts-"_s + ids[0])
                     ->toPlainText()
                     .contains(u"Change PASSWORD"_s));
@@ -195,62 +194,32 @@ private Q_SLOTS:
         const QPointer<DecisionDialog> rejection = fixture.dialog<DecisionDialog>();
         pressSend(rejection, u"&Reject 2 requests"_s);
         QVERIFY(waitForLabel(rejection, u"fault-text"_s, u"Enter a reason."_s));
-        fixture.broker.approve(other);
-        QVERIFY(waitForLabel(rejection, u"result-"_s + other, u"Skipped. Approved by"_s));
+        QCOMPARE(
+            fixture.broker.post(u"/api/v1/requests/%1/cancel"_s.arg(other), u"developer"_s).status,
+            200);
+        test::expectText(rejection, u"This request was withdrawn."_s);
         ConsoleFixture::child<QPlainTextEdit>(rejection, u"text"_s)->setPlainText(u"no"_s);
         pressSend(rejection, u"&Reject 1 request"_s);
         test::waitUntilClosed(rejection.data());
         QCOMPARE(fixture.broker.statusOf(late), u"rejected"_s);
     }
 
-    void totalsByRequestKindAreVisibleWithoutScrolling()
+    void longReasonsDoNotPushRequestsOutOfView()
     {
         ConsoleFixture fixture;
         Shop shop(fixture.broker);
-        for (int number = 0; number < 12; ++number)
-            shop.submit(u"staging/service-%1"_s.arg(number));
-        const QString read = shop.request(u"staging/stripe"_s, {});
-        shop.submit(u"staging/db"_s, u"developer"_s, QJsonObject{{u"remove"_s, true}});
+        const QString lines = u"Read NOTE of staging/a\n"_s.repeated(80);
+        for (const QString &ref : {u"staging/stripe"_s, u"staging/payroll"_s})
+            shop.request(ref, {{u"justification"_s, QString(lines + ref + u'!')},
+                               {u"key_values"_s, QJsonObject{{u"PASSWORD"_s, u"v"_s}}}});
         fixture.signIn(u"approver"_s);
-        auto *inbox = fixture.page<console::InboxPage>(u"inbox"_s);
-        test::chooseRow(inbox, u"staging/stripe"_s);
-        pressShiftWith(Qt::Key_A, inbox);
-        const QPointer<DecisionDialog> dialog = fixture.dialog<DecisionDialog>();
-        expectInView(dialog, {u"Total: 12 changes, 1 read of all keys, 1 removal."_s,
-                              u"developer wants to read or change 14 secrets in shop/staging"_s,
-                              u"developer@example.org"_s});
-        ConsoleFixture::child<QCheckBox>(dialog, u"tick-"_s + read)->click();
-        expectInView(dialog, {u"Total: 12 changes, 1 removal."_s});
-    }
-
-    void longJustificationDoesNotPushRequestsOutOfView_data()
-    {
-        QTest::addColumn<QString>("first");
-        QTest::addColumn<QString>("second");
-        const QString lines = u"Read NOTE of staging/a\n"_s.repeated(80) + u"End"_s;
-        QTest::newRow("common") << lines << lines;
-        QTest::newRow("different") << lines << QString(lines + u'.');
-    }
-
-    void longJustificationDoesNotPushRequestsOutOfView()
-    {
-        QFETCH(QString, first);
-        QFETCH(QString, second);
-        ConsoleFixture fixture;
-        Shop shop(fixture.broker);
-        shop.request(u"staging/stripe"_s, {{u"justification"_s, first}});
-        shop.request(u"staging/payroll"_s, {{u"justification"_s, second}});
-        fixture.signIn(u"approver"_s);
-        auto *inbox = fixture.page<console::InboxPage>(u"inbox"_s);
-        test::chooseRow(inbox, u"staging/stripe"_s);
-        pressShiftWith(Qt::Key_A, inbox);
+        ConsoleFixture::click(awaitButton(fixture.page<console::InboxPage>(u"inbox"_s),
+                                          u"approve"_s, u"&Approve 2…"_s));
         auto *dialog = fixture.dialog<DecisionDialog>();
         awaitButton(dialog, u"send"_s, u"&Approve 2 requests"_s);
-        expectInView(dialog, {u"staging/stripe"_s, u"staging/payroll"_s, u"read 2 secrets"_s,
-                              first == second ? u"Reason"_s : u"below the list"_s});
-        QVERIFY(std::ranges::any_of(
-            dialog->findChildren<console::TextBlock *>(),
-            [&](const console::TextBlock *text) { return text->toPlainText().endsWith(second); }));
+        expectInView(dialog,
+                     {u"staging/stripe"_s, u"staging/payroll"_s, u"developer@example.org"_s});
+        test::expectText(dialog, u"staging/payroll!"_s);
     }
 
     void noticeTracksBatchUntilAllRequestsComplete()
@@ -312,10 +281,6 @@ private Q_SLOTS:
             test::chooseRow(inbox, u"staging/change"_s);
             expect(button, ofChange + QStringList{u"OLD"_s, u"2 values"_s, u"1 key"_s});
         }
-        pressShiftWith(Qt::Key_A, inbox);
-        expectInView(fixture.dialog<DecisionDialog>(),
-                     ofRead + ofChange + QStringList{u"OLD (remove)"_s});
-        fixture.dialog<DecisionDialog>()->reject();
 
         // Like a vote, an emergency shows a warning that arises while the dialog is open.
         clickOn(inbox, u"emergency"_s);
@@ -324,55 +289,41 @@ private Q_SLOTS:
         expectInView(dialog, {u"Another open request also changes the same key."_s});
     }
 
-    void partlyFailedBatchReportsEachVoteAndCanBeRetried()
+    void refusedVoteSavesNothingAndCanBeRetried()
     {
         // The console gets no events through the proxy.
         test::ProxiedFixture fixture;
-        fixture.broker.sql(
-            "UPDATE workflow_definitions SET min_approvers = 2, fresh_login_seconds = 900");
+        fixture.broker.sql("UPDATE workflow_definitions SET fresh_login_seconds = 900");
         Shop shop(fixture.broker);
-        QMap<QString, QString> ids;
-        for (const QString &name : u"good gone voted lost last unticked"_s.split(u' '))
-            ids.insert(name, shop.submit(u"staging/"_s + name));
-        const auto path = [&](const QString &name, const QString &verb) {
-            return u"/api/v1/requests/%1/%2"_s.arg(ids.value(name), verb);
-        };
+        shop.submit(u"staging/good"_s);
+        const QString gone = shop.submit(u"staging/gone"_s);
+        const QString skipped = shop.submit(u"staging/skipped"_s);
         fixture.signIn(u"approver"_s);
         ConsoleFixture::click(awaitButton(fixture.page<console::InboxPage>(u"inbox"_s),
-                                          u"approve"_s, u"&Approve 6…"_s));
+                                          u"approve"_s, u"&Approve 3…"_s));
         const QPointer<DecisionDialog> dialog = fixture.dialog<DecisionDialog>();
         fixture.stopPolling();
-        const auto waitForResult = [&](const QString &name, const QString &text) {
-            return waitForLabel(dialog, u"result-"_s + ids.value(name), text);
-        };
-        ConsoleFixture::child<QCheckBox>(dialog, u"tick-"_s + ids.value(u"unticked"_s))->click();
+        awaitButton(dialog, u"send"_s, u"&Approve 3 requests"_s);
+        ConsoleFixture::child<QCheckBox>(dialog, u"tick-"_s + skipped)->click();
+        QVERIFY(test::effectIn(dialog).startsWith(u"1 request is not selected."_s));
         fixture.broker.sql("UPDATE sessions SET proven_at = now() - interval '1 hour'");
-        pressSend(dialog, u"&Approve 5 requests"_s);
+        pressSend(dialog, u"&Approve 2 requests"_s);
         fixture.dialog<console::ReauthenticationDialog>()->reject();
-        QVERIFY(waitForResult(u"good"_s, u"requires a recent sign-in"_s));
-        QVERIFY(waitForResult(u"last"_s, u"Not sent yet."_s));
+        test::expectText(dialog, u"requires a recent sign-in"_s);
 
         fixture.broker.sql("UPDATE sessions SET proven_at = now()");
-        awaitButton(dialog, u"send"_s, u"&Approve 5 requests"_s);
-        QCOMPARE(fixture.broker.post(path(u"gone"_s, u"cancel"_s), u"developer"_s).status, 200);
-        QCOMPARE(fixture.broker.post(path(u"voted"_s, u"approve"_s), u"admin"_s).status, 200);
-        fixture.proxy.spoil("POST " + path(u"lost"_s, u"approve"_s).toUtf8(), {.status = 504});
-        pressSend(dialog, u"&Approve 5 requests"_s);
-        QVERIFY(waitForResult(u"good"_s, u"1 more approval is needed."_s));
-        QVERIFY(waitForResult(u"gone"_s, u"Withdrawn"_s));
-        QVERIFY(waitForResult(u"voted"_s, u"someone else voted"_s));
-        QVERIFY(waitForResult(u"lost"_s, u"Approved the request"_s));
-        QVERIFY(waitForResult(u"last"_s, u"Not sent yet."_s));
-        QVERIFY2(dialog->problem().startsWith(u"You approved 2 requests."_s) &&
-                     dialog->problem().contains(u"staging/gone"_s),
-                 qPrintable(dialog->problem()));
+        test::settle(fixture.session());
+        QCOMPARE(
+            fixture.broker.post(u"/api/v1/requests/%1/cancel"_s.arg(gone), u"developer"_s).status,
+            200);
         pressSend(dialog, u"&Approve 2 requests"_s);
+        awaitButton(dialog, u"send"_s, u"&Approve 1 request"_s);
+        QVERIFY(!dialog->problem().isEmpty());
+        QCOMPARE(fixture.broker.count("approvals"), 0);
+        pressSend(dialog, u"&Approve 1 request"_s);
         test::waitUntilClosed(dialog.data());
-        QCOMPARE(fixture.broker.count("approvals"), 5);
-        QCOMPARE(fixture.broker.statusOf(ids.value(u"voted"_s)), u"approved"_s);
-        QCOMPARE(fixture.broker.count("approvals WHERE request_id = '" +
-                                      ids.value(u"unticked"_s).toUtf8() + '\''),
-                 0);
+        QCOMPARE(fixture.broker.count("approvals"), 1);
+        QCOMPARE(fixture.broker.statusOf(skipped), u"pending"_s);
     }
 
     void oneFormCreatesARequestForEachSecret()

@@ -167,14 +167,15 @@ private Q_SLOTS:
                      isLive);
             clickOn(page, u"approve"_s);
             auto *dialog = fixture.dialog<DecisionDialog>();
+            QTRY_VERIFY(!test::effectIn(dialog).isEmpty());
             QCOMPARE(test::effectIn(dialog).startsWith(u"Production."_s), isLive);
             QCOMPARE(ConsoleFixture::child<Banner>(dialog, u"effect"_s)->property("tone"),
                      isLive ? u"production"_s : u"info"_s);
             dialog->reject();
             clickOn(page, u"reject"_s);
             dialog = fixture.dialog<DecisionDialog>();
-            QCOMPARE(test::effectIn(dialog).startsWith(u"Production. A single rejection"_s),
-                     isLive);
+            QTRY_VERIFY(test::effectIn(dialog).contains(u"will be closed"_s));
+            QCOMPARE(test::effectIn(dialog).startsWith(u"Production."_s), isLive);
             dialog->reject();
         }
         QTRY_VERIFY(test::factIn(page, u"About"_s).contains(u"First request in this project"_s));

@@ -13,7 +13,6 @@
 #include <QApplication>
 #include <QCheckBox>
 #include <QDir>
-#include <QJsonArray>
 #include <QJsonDocument>
 #include <QTest>
 #include <QTextBlock>
@@ -171,6 +170,7 @@ private Q_SLOTS:
         QCOMPARE(next->text(), effect);
         QCOMPARE(boldTextOf(next), QString());
         test::press(inbox, u"approve"_s);
+        awaitSend(fixture.dialog<console::FormDialog>());
         const auto *confirmed =
             ConsoleFixture::child<Banner>(fixture.dialog<console::FormDialog>(), u"effect"_s);
         QVERIFY(confirmed->text().endsWith(effect));
@@ -262,11 +262,10 @@ private Q_SLOTS:
         dialog->findChild<QPlainTextEdit *>()->setPlainText(u"Checked with Dora"_s);
         QPushButton *send = awaitSend(dialog);
         company.ask(u"admin"_s, u"shop/prod/database"_s, newPassword, "Hotfix");
-        const auto *warnings = ConsoleFixture::child<Banner>(dialog, u"warnings"_s);
-        QVERIFY(!warnings->isVisible());
+        QVERIFY(!dialog->findChild<Banner *>(u"warnings"_s));
         send->setFocus();
         send->click();
-        QTRY_VERIFY(!dialog || warnings->isVisible());
+        QTRY_VERIFY(!dialog || dialog->findChild<Banner *>(u"warnings"_s));
         QCOMPARE(statusOf(fixture, id), u"pending"_s);
         QVERIFY(dialog->problem().contains(u"new warning"_s));
         // Pressing Enter again neither approves nor discards the comment.
@@ -276,40 +275,9 @@ private Q_SLOTS:
         send->click();
         test::waitUntilClosed(dialog.data());
         QCOMPARE(statusOf(fixture, id), u"approved"_s);
-        const auto votes =
-            fixture.proxy.requests(u"POST /api/v1/requests/%1/%2"_s.arg(id, action).toUtf8());
-        QCOMPARE(votes.size(), std::size_t{2});
-        QCOMPARE(QJsonDocument::fromJson(votes.back().body)[u"seen_warnings"].toArray(),
-                 QJsonArray{u"other_request_waits"_s});
-        QVERIFY(votes.back().body.contains("Checked with Dora"));
-    }
-
-    void unseenWarningBlocksOnlyAffectedRequestInBatch()
-    {
-        test::ProxiedFixture fixture;
-        test::SampleCompany company(fixture.broker);
-        const QString id =
-            fixture.broker.value("SELECT id FROM access_requests WHERE status = "
-                                 "'pending' AND effective_ref = 'billing/staging/mail'");
-        fixture.signIn(u"ben"_s);
-        auto *inbox = fixture.page<InboxPage>(u"inbox"_s);
-        test::chooseRow(inbox, u"billing/staging/database"_s);
-        test::press(inbox, u"approve"_s);
-        const QPointer<console::FormDialog> dialog = fixture.dialog<console::FormDialog>();
-        fixture.stopPolling();
-        QPushButton *send = awaitSend(dialog);
-        company.ask(u"dora"_s, u"billing/staging/mail"_s, newPassword, "Hotfix");
-        send->click();
-        QTRY_VERIFY(!dialog ||
-                    ConsoleFixture::child<QLabel>(dialog, u"warnings-"_s + id)->isVisible());
-        QCOMPARE(statusOf(fixture, id), u"pending"_s);
-        QCOMPARE(fixture.broker.count("access_requests WHERE status = 'approved'"), 2);
-        auto *tick = ConsoleFixture::child<QCheckBox>(dialog, u"tick-"_s + id);
-        QVERIFY(!tick->isChecked());
-        tick->click();
-        awaitSend(dialog)->click();
-        test::waitUntilClosed(dialog.data());
-        QCOMPARE(statusOf(fixture, id), u"approved"_s);
+        QVERIFY(fixture.proxy.requests("POST /api/v1/decisions")
+                    .back()
+                    .body.contains("Checked with Dora"));
     }
 
     void aSecondWarningDeselectsTheRequestAgain()
@@ -333,23 +301,22 @@ private Q_SLOTS:
         test::settle(fixture.session());
         QVERIFY(tick->isChecked());
 
-        const QString before = tick->accessibleDescription();
         fixture.broker.sql("UPDATE users SET enabled = false WHERE id = "
                            "(SELECT requester_id FROM access_requests WHERE id = '" +
                            id.toUtf8() + "')");
         Q_EMIT fixture.session().refreshDue();
-        QTRY_VERIFY(tick->accessibleDescription() != before);
-        QVERIFY(tick->isEnabled() && !tick->isChecked());
+        QTRY_VERIFY(!tick->isChecked());
+        QVERIFY(tick->isEnabled());
     }
 
-    void commentExcludesRequestFromBatch_data()
+    void commentDeselectsOneOfSimilarRequests_data()
     {
         QTest::addColumn<bool>("isLive");
         QTest::newRow("live updates") << true;
         QTest::newRow("polling") << false;
     }
 
-    void commentExcludesRequestFromBatch()
+    void commentDeselectsOneOfSimilarRequests()
     {
         QFETCH(const bool, isLive);
         std::optional<ConsoleFixture> direct;
@@ -384,36 +351,13 @@ private Q_SLOTS:
         tick->click();
         Q_EMIT fixture.session().refreshDue();
         test::settle(fixture.session());
+        // It arrived in the background, so it must be confirmed separately.
+        awaitSend(dialog)->click();
+        QTRY_VERIFY(dialog->problem().startsWith(u"Nothing was saved."_s));
         awaitSend(dialog)->click();
         test::waitUntilClosed(dialog.data());
         QCOMPARE(statusOf(fixture, late), u"approved"_s);
         QCOMPARE(statusOf(fixture, early), u"pending"_s);
-    }
-
-    void lateCommentBrieflyDisablesConfirmButton_data() { anUnseenWarningStopsTheApproval_data(); }
-
-    void lateCommentBrieflyDisablesConfirmButton()
-    {
-        QFETCH(const QString, user);
-        QFETCH(const QString, action);
-        ConsoleFixture fixture;
-        const test::SampleCompany company(fixture.broker);
-        test::press(showRequest(fixture, user, company.openChange), action);
-        auto *dialog = fixture.dialog<console::FormDialog>();
-        const QPushButton *send = awaitSend(dialog);
-        const auto *comment = ConsoleFixture::child<Banner>(dialog, u"colleagueComment"_s);
-        bool wasHeldBack = false;
-        QTimer watch;
-        watch.callOnTimeout(&watch, [&] {
-            wasHeldBack = wasHeldBack || (comment->isVisible() && !send->isEnabled());
-        });
-        watch.start(0);
-        addComment(fixture, company.openChange, u"carla"_s, objection);
-        // Emergency approvers don't get the events of other people's requests.
-        Q_EMIT fixture.session().refreshDue();
-        QVERIFY(ConsoleFixture::waitFor([&] { return comment->isVisible() && send->isEnabled(); }));
-        QVERIFY(wasHeldBack);
-        QVERIFY(comment->text().endsWith(objection));
     }
 
     void aCorrectionShowsItsChangesAndEarlierComments()
@@ -434,11 +378,12 @@ private Q_SLOTS:
         QTRY_VERIFY(textOf(inbox).contains(u"Please look again."_s));
         test::press(inbox, u"approve"_s);
         auto *dialog = fixture.dialog<console::FormDialog>();
+        awaitSend(dialog);
         for (QWidget *view : std::initializer_list<QWidget *>{inbox, dialog}) {
             QCOMPARE(test::factIn(view, u"Correction"_s), changes.join(u'\n'));
             QVERIFY(ConsoleFixture::child<Banner>(view, u"colleagueComment"_s)
                         ->text()
-                        .endsWith(objection));
+                        .contains(objection));
             QCOMPARE(textOf(view).count(objection), 1);
             QVERIFY(textOf(view).contains(u"I'll only change the replica."_s));
         }

@@ -156,9 +156,8 @@ private Q_SLOTS:
         expectText(inbox, u"corrected"_s);
         press(inbox, u"approve"_s);
         auto *dialog = fixture.dialog<console::DecisionDialog>();
-        expectText(dialog, u"commented on the earlier request: Do not approve"_s);
-        expectText(dialog, u"You approved this."_s);
-        QCOMPARE(test::visibleTextOf(dialog).count(u"You approved this."_s), 1);
+        expectText(dialog, u"commented before the correction:\nDo not approve"_s);
+        QCOMPARE(test::visibleTextOf(dialog).count(u"You have already approved this"_s), 1);
         savePicture(dialog, u"approve"_s);
     }
 
@@ -189,6 +188,7 @@ private Q_SLOTS:
         auto *review = fixture.dialog<console::DecisionDialog>();
         expectText(review, u"Do not approve"_s);
         savePicture(review, u"review"_s);
+        ConsoleFixture::child<QCheckBox>(review, u"tick-"_s + ids[0])->click();
         confirm(review);
 
         fixture.session().signOut();
