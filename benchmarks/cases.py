@@ -63,10 +63,12 @@ class Company:
         agent = send(self.port, post("/api/v1/agents", self.admin, body))
         return "/api/v1/agents/" + agent["id"], {"X-Agent-Secret": agent["agent_secret"]}
 
+    def change(self, secret: str, suffix: str = "") -> dict[str, Any]:
+        return {"target_provider_type": "vault", "target_secret_ref": secret, "project_id": self.project, "environment": "prod",
+                "justification": "benchmark", "key_values": {key + suffix: os.urandom(16).hex() for key in ("USER", "PASSWORD", "TOKEN")}}
+
     def patch(self, secret: str, suffix: str = "", **more: Any) -> bytes:
-        return post(REQUESTS, self.developer, {
-            **more, "target_provider_type": "vault", "target_secret_ref": secret, "project_id": self.project, "environment": "prod",
-            "justification": "benchmark", "key_values": {key + suffix: os.urandom(16).hex() for key in ("USER", "PASSWORD", "TOKEN")}})
+        return post(REQUESTS, self.developer, more | self.change(secret, suffix))
 
     def submit(self, count: int) -> list[str]:
         """Submits `count` patches and returns their IDs."""
@@ -172,10 +174,12 @@ def approve_in_fifties(company: Company, total: int, as_sets: bool = False) -> R
     ids: list[str] = []
     for series in range(total):
         secrets = [f"shop/{(series * SET_SIZE + member) % SECRETS}" for member in range(SET_SIZE)]
-        size: dict[str, Any] = {"set_size": SET_SIZE} if as_sets else {}
-        first = send(company.port, company.patch(secrets[0], f"-{series}", **size))["id"]
-        link = {"set_id": first} if as_sets else {}
-        ids += [first, *(each["id"] for each in send_all(company.port, (company.patch(secret, f"-{series}", **link) for secret in secrets[1:])))]
+        if as_sets:
+            whole = {"type": "patch", "requests": [company.change(secret, f"-{series}") for secret in secrets]}
+            members = send(company.port, post("/api/v1/request-sets", company.developer, whole))
+        else:
+            members = send_all(company.port, (company.patch(secret, f"-{series}") for secret in secrets))
+        ids += [member["id"] for member in members]
     company.analyze()
     votes = company.approvals(ids)
 

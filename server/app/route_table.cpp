@@ -73,6 +73,7 @@ void addRequestRoutes(handlers::Routes &routes, const ServiceSet &set)
     const QString &pagesUrl = set.config.pagesUrl;
     addSubmitRoutes(routes, set.submission, set.undo, set.requestQuery, pagesUrl);
     addSignedSubmitRoutes(routes, set.signedSubmission, pagesUrl);
+    addSetRoutes(routes, set.setSubmission, pagesUrl);
     addLockRoutes(routes, set.unitOfWork);
     addRequestQueryRoutes(routes, set.requestQuery, set.explainer, set.timeline, pagesUrl);
     addDecisionRoutes(routes, set.decision, set.requestQuery, pagesUrl);

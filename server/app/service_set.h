@@ -84,6 +84,7 @@
 #include "server/requests/submit/merged_requests.h"
 #include "server/requests/submit/request_submission.h"
 #include "server/requests/submit/request_undo.h"
+#include "server/requests/submit/set_submission.h"
 #include "server/requests/submit/signed_submission.h"
 #include "server/requests/values/timed_access.h"
 #include "server/requests/values/value_supply.h"
@@ -214,6 +215,7 @@ struct ServiceSet
     services::RequestSubmission submission;
     services::RequestUndo undo{unitOfWork, submission};
     services::SignedSubmission signedSubmission{unitOfWork, submission, undo};
+    services::SetSubmission setSubmission{unitOfWork, submission, undo};
     services::PolicySimulation policySimulation{unitOfWork, submission};
     services::RequestDecision decision{unitOfWork, requestQuery};
     services::RequestEmergency emergency{unitOfWork, requestQuery};

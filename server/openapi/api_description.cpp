@@ -132,7 +132,8 @@ QJsonObject patched(QJsonObject schema, const QJsonObject &patch)
 }
 
 /// Returns the generated schema `name`, patched with its entry in the file. An entry with `extends`
-/// patches a copy of the named schema instead, and its `required` list is appended to the copy's.
+/// patches a copy of the named schema instead, and its `required` list is appended to the copy's,
+/// unless it's null.
 QJsonObject described(const QString &name, const QJsonObject &generated, const QJsonObject &file)
 {
     QJsonObject patch = file.value(name).toObject();
@@ -140,6 +141,8 @@ QJsonObject described(const QString &name, const QJsonObject &generated, const Q
     if (base.isEmpty())
         return patched(generated.value(name).toObject(), patch);
     QJsonObject schema = described(base, generated, file);
+    if (patch.value("required"_L1).isNull())
+        return patched(schema, patch);
     QJsonArray required = schema.value("required"_L1).toArray();
     for (const QJsonValue member : patch.take("required"_L1).toArray())
         required.append(member);

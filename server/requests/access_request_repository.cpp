@@ -256,9 +256,9 @@ template <api::HasFields Object, typename Visit> void forEachInserted(Visit visi
 
 QString insertStatement()
 {
-    QStringList columns{u"expires_at"_s, u"pipeline_run"_s};
+    QStringList columns{u"created_at"_s, u"expires_at"_s, u"pipeline_run"_s};
     QStringList places{
-        endOfLifetime,
+        u"now() - ?::integer * interval '1 microsecond'"_s, endOfLifetime,
         u"coalesce((SELECT pipeline_run FROM api_tokens WHERE id = ?::uuid), '{}')"_s};
     const auto add = [&]<typename Field>(const Field &field) {
         columns.append(field.name);
@@ -275,11 +275,12 @@ QString insertStatement()
 } // namespace
 
 bool requests::insert(Transaction &tx, const domain::AccessRequest &request, qint64 ttlSeconds,
-                      std::span<const domain::SecretWrap> values, qint64 valuesTtlSeconds)
+                      std::span<const domain::SecretWrap> values, qint64 valuesTtlSeconds,
+                      int laterMembers)
 {
     static const QString insertRequest = insertStatement();
 
-    std::vector<SqlValue> row{request.notBefore, ttlSeconds, tx.call().actor.tokenId};
+    std::vector<SqlValue> row{laterMembers, request.notBefore, ttlSeconds, tx.call().actor.tokenId};
     forEachInserted<api::AccessRequest>(
         [&](const auto &field) { row.push_back(sqlValueOf(request.*field.member)); });
     forEachInserted<domain::Snapshot>(

@@ -125,8 +125,12 @@ namespace requests {
 /// `notBefore`, both the request and its values expire `ttlSeconds` after that time. Locks the
 /// roles of its approver groups against deletion. Returns false if one of the roles no longer
 /// exists, in which case the caller must roll back.
+///
+/// A new set is stored in one transaction, whose rows would all have the same time. To keep the
+/// members in order, each is dated one microsecond earlier for each of its `laterMembers`.
 [[nodiscard]] bool insert(Transaction &tx, const domain::AccessRequest &request, qint64 ttlSeconds,
-                          std::span<const domain::SecretWrap> values, qint64 valuesTtlSeconds);
+                          std::span<const domain::SecretWrap> values, qint64 valuesTtlSeconds,
+                          int laterMembers);
 
 // The `find` functions don't fill in the request's approval count.
 

@@ -1,11 +1,13 @@
 #include "server/requests/request_body.h"
 
 #include "server/platform/http/refusal.h"
+#include "server/platform/rest/body_schema.h"
 #include "server/platform/rest/claimed_identity.h"
 #include "shared/api/object_json.h"
 #include "shared/api/unknown_name.h"
 #include "shared/core/base64_text.h"
 #include "shared/core/uuid_text.h"
+#include "shared/core/wording.h"
 
 namespace sb::handlers {
 
@@ -134,31 +136,43 @@ void readValues(ObjectReader &reader, Submission &submission)
          [](const JsonNode &node) { return core::bytesFromBase64(node.utf8()); });
 }
 
-template <typename ReadMore>
-Submission readSubmission(const http::Request &request, const ReadMore &readMore)
+/// Finishes reading a body that may name its requester.
+void finishSubmission(const http::Request &request, ObjectReader &reader)
 {
-    const auto body = orRefuse(request.jsonObject());
-    ObjectReader reader(body.root());
     const auto requester = reader.text(u"requester_id");
+    for (const QStringView name : {QStringView(u"set_size"), QStringView(u"set_id")}) {
+        if (reader.has(name))
+            reader.fault(reader.pointerTo(name),
+                         u"Requests can no longer be added to a set one at a time. Submit the "
+                         u"whole set with POST /api/v1/request-sets."_s);
+        reader.ignore({name});
+    }
+    orRefuse(reader.finish());
+    orRefuse(
+        checkClaimedIdentity(request.call.actor, requester, reader.pointerTo(u"requester_id")));
+}
+
+template <typename ReadMore>
+Submission readSubmission(const http::Request &request, const JsonNode &body,
+                          const ReadMore &readMore)
+{
+    ObjectReader reader(body);
     auto submission = api::newFieldsFrom<Submission>(reader);
     readProjectEnvironment(reader, submission);
     if (submission.accessSeconds == 0)
         submission.accessSeconds.reset();
     readMore(reader, submission);
-    orRefuse(reader.finish());
+    finishSubmission(request, reader);
     if (!submission.type.isKnown())
         http::refuse(core::ErrorCode::InvalidValue,
                      api::unknownName<api::RequestType>(u"type", submission.type.text()),
                      u"/type"_s);
-    orRefuse(checkClaimedIdentity(request.call.actor, requester, u"/requester_id"_s));
     return submission;
 }
 
-} // namespace
-
-Submission submissionFrom(const http::Request &request, domain::RequestType type)
+Submission readOfType(const http::Request &request, const JsonNode &body, domain::RequestType type)
 {
-    return readSubmission(request, [&](ObjectReader &reader, Submission &submission) {
+    return readSubmission(request, body, [&](ObjectReader &reader, Submission &submission) {
         submission.type = type;
         if (type == domain::RequestType::Patch) {
             readValues(reader, submission);
@@ -168,6 +182,78 @@ Submission submissionFrom(const http::Request &request, domain::RequestType type
             api::readValue(reader, u"target_keys"_s, submission.targetKeys);
         }
     });
+}
+
+Submission readUndo(const http::Request &request, ObjectReader &reader)
+{
+    Submission wanted;
+    api::readValue(reader, u"justification"_s, wanted.justification);
+    api::readValue(reader, u"not_before"_s, wanted.notBefore);
+    api::readValue(reader, u"corrects_id"_s, wanted.correctsId);
+    wanted.overwriteNewer = reader.boolean(u"overwrite_newer");
+    finishSubmission(request, reader);
+    return wanted;
+}
+
+Submission readSetMember(const http::Request &request, const JsonNode &body, const QString &type)
+{
+    if (!body.isObject())
+        http::refuse(core::ErrorCode::InvalidField, u"must be an object"_s, body.pointer());
+    if (type == "undo"_L1) {
+        ObjectReader reader(body);
+        const QUuid undoesId = reader.requiredUuid(u"undoes_id");
+        Submission undo = readUndo(request, reader);
+        undo.undoesId = undoesId;
+        return undo;
+    }
+    Submission member = readOfType(request, body, api::fromName<api::RequestType>(type).value());
+    // Services point into the member's own body, as they do for a single request.
+    for (SubmittedValue &value : member.values)
+        value.pointer.remove(0, body.pointer().size());
+    return member;
+}
+
+} // namespace
+
+Submission submissionFrom(const http::Request &request, domain::RequestType type)
+{
+    const auto body = orRefuse(request.jsonObject());
+    return readOfType(request, body.root(), type);
+}
+
+Submission undoFrom(const http::Request &request)
+{
+    const auto body = orRefuse(request.jsonObject());
+    ObjectReader reader(body.root());
+    return readUndo(request, reader);
+}
+
+std::vector<Submission> setMembersFrom(const http::Request &request, int minSize)
+{
+    static const QStringList types{u"patch"_s, u"read"_s, u"undo"_s};
+
+    auto body = orRefuse(request.jsonObject());
+    body.expect(nullptr);
+    ObjectReader reader(body.root());
+    const QString type = reader.requiredText(u"type");
+    reader.require(u"requests");
+    const auto list = reader.array(u"requests");
+    orRefuse(reader.finish());
+    if (!types.contains(type))
+        http::refuse(core::ErrorCode::InvalidValue, core::unknownWord(u"type", type, types),
+                     u"/type"_s);
+    const std::vector<JsonNode> bodies = list.value().elements();
+    if (std::ssize(bodies) < minSize || std::ssize(bodies) > api::maxSetSize)
+        http::refuse(
+            core::ErrorCode::InvalidValue,
+            u"A set must have %1 to %2 requests."_s.arg(api::minSetSize).arg(api::maxSetSize),
+            u"/requests"_s);
+    std::vector<Submission> members;
+    members.reserve(bodies.size());
+    for (const JsonNode &member : bodies)
+        members.push_back(readSetMember(request, member, type));
+    orRefuse(checkBodySchema(request, body));
+    return members;
 }
 
 Submission signedSubmissionFrom(const http::Request &request)
@@ -199,7 +285,8 @@ Submission signedSubmissionFrom(const http::Request &request)
 
 Submission simulationFrom(const http::Request &request)
 {
-    return readSubmission(request, [](ObjectReader &reader, Submission &submission) {
+    const auto body = orRefuse(request.jsonObject());
+    return readSubmission(request, body.root(), [](ObjectReader &reader, Submission &submission) {
         api::readValue(reader, u"type"_s, submission.type);
         api::readValue(reader, u"target_keys"_s, submission.targetKeys);
     });

@@ -11,6 +11,12 @@ namespace sb::handlers {
 /// invalid_field, and 403 identity_mismatch.
 [[nodiscard]] services::Submission submissionFrom(const http::Request &request,
                                                   domain::RequestType type);
+/// Reads the body of POST /requests/{id}/undo.
+[[nodiscard]] services::Submission undoFrom(const http::Request &request);
+/// Reads the members from the body of POST /request-sets. An unknown type or a wrong number of
+/// members fails with 422 invalid_value.
+[[nodiscard]] std::vector<services::Submission> setMembersFrom(const http::Request &request,
+                                                               int minSize);
 /// Reads the body of POST /policies/simulate: a submission without values. Its `type` is `patch`
 /// (the default) or `read`. Any other type fails with 422 invalid_value.
 [[nodiscard]] services::Submission simulationFrom(const http::Request &request);

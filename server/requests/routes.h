@@ -13,6 +13,7 @@ class RequestQuery;
 class RequestSubmission;
 class RequestTimeline;
 class RequestUndo;
+class SetSubmission;
 class SignedSubmission;
 class TimedAccess;
 class UnitOfWork;
@@ -33,6 +34,7 @@ void addRequestQueryRoutes(Routes &routes, const services::RequestQuery &query,
                            const services::RequestTimeline &timeline, const QString &pagesUrl);
 void addSignedSubmitRoutes(Routes &routes, const services::SignedSubmission &submission,
                            const QString &pagesUrl);
+void addSetRoutes(Routes &routes, const services::SetSubmission &sets, const QString &pagesUrl);
 void addPreviewRoutes(Routes &routes, const services::UnitOfWork &unitOfWork);
 void addSecretHistoryRoutes(Routes &routes, const services::UnitOfWork &unitOfWork);
 void addSimulationRoutes(Routes &routes, const services::PolicySimulation &simulation);

@@ -62,13 +62,13 @@ def sets(stage):
     changes = [{**team.target(secret), "justification": "Release.", "key_values": {KEYS[0]: "value"}} for secret in team.secrets["dev"][:3]]
 
     def submit_set():
-        first = stage.api("POST requests", changes[0] | {"set_size": len(changes)}, developer)["id"]
-        return [first] + [stage.api("POST requests", change | {"set_id": first}, developer)["id"] for change in changes[1:]]
+        return [member["id"] for member in stage.api("POST request-sets", {"type": "patch", "requests": changes}, developer)]
 
     def approve(ids):
         for member in ids:
             stage.call(None, approval(scene.approver, member))
 
+    stage.api("POST request-sets/check", {"type": "patch", "requests": changes}, developer)
     ids = submit_set()
     stage.api(f"POST requests/{ids[0]}/redact", {"part": "justification"})
     ids[1] = stage.api("POST requests", changes[1] | {"corrects_id": ids[1]}, developer)["id"]

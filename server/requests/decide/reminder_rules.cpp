@@ -27,8 +27,6 @@ QString whyNoMessage(const AccessRequest &request, const ReminderFacts &facts,
             core::quoted(request.snapshot.emergencyRoleName));
     if (request.lacksValues())
         return u"This request cannot be approved until all values have been entered."_s;
-    if (request.set && !request.set->isFull())
-        return u"This request cannot be approved until the rest of its set has been submitted."_s;
     if (request.waitsForSet.value_or(false))
         return u"This request has all its approvals, and is waiting for the rest of its set."_s;
     if (!facts.of(event).channels.isEmpty())

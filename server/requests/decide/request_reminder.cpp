@@ -87,7 +87,7 @@ Result<AccessRequest> remindOfRequest(const UnitOfWork &unitOfWork, const Reques
         // A reminder covers the whole set. An emergency alert doesn't need to, because approving a
         // set of changes requires the emergency role for every member anyway.
         std::vector<AccessRequest> requests{opened->request};
-        if (set && set->isFull() && event == domain::NotificationEvent::Reminded)
+        if (set && event == domain::NotificationEvent::Reminded)
             std::ranges::move(othersToApprove(tx, *set, id), std::back_inserter(requests));
         auto events = queueReminders(tx, query, call.actor, requests, event, action);
         if (!events)

@@ -26,6 +26,7 @@
 #include "server/requests/submit/undo_permission.h"
 #include "server/requests/values/asked_value_rules.h"
 #include "server/requests/values/database_user_repository.h"
+#include "server/requests/values/repeat_reveals.h"
 #include "server/requests/values/timed_access_repository.h"
 #include "server/requests/values/timed_access_rules.h"
 #include "shared/api/literal_names.h"
@@ -364,10 +365,28 @@ Result<AccessRequest> RequestQuery::afterSubmit(Transaction &tx, const domain::C
         return request;
     }
     auto stored = details(tx, call, request.id, storage::RequestExtras::ForRequester);
-    if (stored && stored->accessRequestId && stored->isPending())
-        return failure(core::ErrorCode::WrongState,
-                       u"Timed access has just ended. Create a new request."_s);
+    if (const auto approved = stored ? RepeatReveals::checkWasApproved(*stored) : Result<void>();
+        !approved)
+        return failure(approved);
     return stored;
+}
+
+std::vector<AccessRequest> RequestQuery::afterSubmitOfSet(Transaction &tx,
+                                                          const domain::Caller &caller,
+                                                          const QList<QUuid> &ids)
+{
+    constexpr auto extras = storage::RequestExtras::ForRequester;
+    std::vector<storage::OpenedRequest> found;
+    found.reserve(static_cast<std::size_t>(ids.size()));
+    std::vector<api::AccessRequest *> all;
+    for (const QUuid &id : ids)
+        all.push_back(&found.emplace_back(storage::requests::open(tx, id, extras).value()).request);
+    const domain::StoredSet set = addSetStates(tx, all).take(ids.first());
+    std::vector<AccessRequest> members;
+    members.reserve(found.size());
+    for (storage::OpenedRequest &opened : found)
+        members.push_back(describe(tx, caller, std::move(opened), &set, extras));
+    return members;
 }
 
 Result<void> RequestQuery::checkSeenWarnings(Transaction &tx, const domain::CallContext &call,

@@ -122,10 +122,9 @@ const QString changeSince = uR"(
               AND (r.deletes_secret OR NOT n.deletes_secret) OFFSET 0) AS found
         LIMIT 1) END AS change_since)"_s.arg(otherRequest);
 
-/// SQL condition for RequestWarnings::isPartialUndo. It's false while the undo's own set is still
-/// being submitted.
+/// SQL condition for RequestWarnings::isPartialUndo.
 const QString partialUndo = uR"(
-    (r.set_id IS NULL OR r.set_size = (SELECT count(*) FROM sb_set_members(r.set_id))) AND EXISTS (
+    EXISTS (
         SELECT FROM sb_set_members((SELECT set_id FROM access_requests WHERE id = r.undoes_id)) AS m
         WHERE m.id <> r.undoes_id AND m.status = 'executed' AND (m.version_before = m.version_after) IS NOT TRUE AND m.undone_by_id IS NULL
           AND NOT EXISTS (SELECT FROM access_requests other WHERE other.set_id = r.set_id AND other.undoes_id = m.id)))"_s;

@@ -2,7 +2,6 @@
 
 #include "server/requests/access_request_repository.h"
 #include "server/requests/decide/emergency_rules.h"
-#include "server/requests/sets/set_membership.h"
 #include "server/requests/sets/set_repository.h"
 
 namespace sb::services {
@@ -18,8 +17,6 @@ core::Result<std::vector<AccessRequest>> requestsInEmergency(storage::Transactio
                                                              const QList<QUuid> &shownIds)
 {
     const QString pointer = u"/set_members"_s;
-    if (const auto full = checkSetIsFull(tx, request); !full)
-        return failure(full);
     if (!domain::isInSetOfChanges(request)) {
         if (!shownIds.isEmpty())
             return failure(ErrorCode::InvalidValue, u"is only allowed for a set of changes"_s,

@@ -114,13 +114,6 @@ domain::StoredSet sets::get(Transaction &tx, const QUuid &setId)
     return findMany(tx, {setId}).take(setId);
 }
 
-int sets::countMembers(Transaction &tx, const QUuid &setId)
-{
-    static const QString count = u"SELECT count(*) AS how_many FROM sb_set_members(?)"_s;
-
-    return static_cast<int>(tx.queryRow(count, {setId}).value().integer("how_many"_L1));
-}
-
 std::optional<QUuid> sets::findMemberFor(Transaction &tx, const QUuid &setId, const QUuid &secretId)
 {
     static const QString findMember = uR"(

@@ -27,7 +27,6 @@ void lockJobsAndValues(Transaction &tx, const QUuid &setId);
 findMany(Transaction &tx, const QSet<QUuid> &setIds, const std::optional<QUuid> &onlyChecked = {});
 /// The set must exist.
 [[nodiscard]] domain::StoredSet get(Transaction &tx, const QUuid &setId);
-[[nodiscard]] int countMembers(Transaction &tx, const QUuid &setId);
 /// Returns the current member for this secret, if there is one.
 [[nodiscard]] std::optional<QUuid> findMemberFor(Transaction &tx, const QUuid &setId,
                                                  const QUuid &secretId);

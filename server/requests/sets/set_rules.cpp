@@ -14,34 +14,20 @@ using core::failure;
 
 namespace {
 
-/// Returns an InvalidValue error that points at the body field that put the request into a set.
 core::Failure setMembershipError(const api::AccessRequest &request, const QString &why)
 {
-    const QString pointer = request.correctsId                                 ? u"/corrects_id"_s
-                            : request.setId.value_or(request.id) == request.id ? u"/set_size"_s
-                                                                               : u"/set_id"_s;
-    return failure(ErrorCode::InvalidValue, why, pointer);
+    return request.correctsId ? failure(ErrorCode::InvalidValue, why, u"/corrects_id"_s)
+                              : failure(ErrorCode::InvalidValue, why);
+}
+
+/// Compares two requests for the same store. An unknown mount may turn out to be the other one's.
+bool mayBeForSameSecret(const api::AccessRequest &one, const api::AccessRequest &other)
+{
+    return one.effectiveRef == other.effectiveRef &&
+           (!one.kvMount || !other.kvMount || one.kvMount == other.kvMount);
 }
 
 } // namespace
-
-core::Result<void> checkSetFields(const api::AccessRequest &request)
-{
-    if (!request.setSize)
-        return {};
-    const auto refuse = [](const QString &why) {
-        return failure(ErrorCode::InvalidValue, why, u"/set_size"_s);
-    };
-    if (request.setId)
-        return refuse(u"Send “set_size” with the first request of a set, and only “set_id” with "
-                      u"the others."_s);
-    if (request.correctsId)
-        return refuse(u"A correction cannot start a set."_s);
-    if (*request.setSize < api::minSetSize || *request.setSize > api::maxSetSize)
-        return refuse(
-            u"A set must have %1 to %2 requests."_s.arg(api::minSetSize).arg(api::maxSetSize));
-    return {};
-}
 
 core::Result<void> checkCanBeInSet(const api::AccessRequest &request)
 {
@@ -65,7 +51,9 @@ core::Result<void> checkMatchesMember(const api::AccessRequest &request,
 {
     if (request.type != member.type)
         return setMembershipError(request, u"A set cannot contain both changes and reads."_s);
-    if (request.storeId != member.storeId)
+    // In a dry run, a store that awaits its first agent may have no ID yet.
+    if (request.storeId != member.storeId ||
+        (!request.storeId && request.clusterName != member.clusterName))
         return setMembershipError(request, u"All secrets in a set must be in the same store."_s);
     if (request.projectId != member.projectId || request.environment != member.environment ||
         request.environmentType != member.environmentType)
@@ -80,37 +68,24 @@ core::Result<void> checkMatchesMember(const api::AccessRequest &request,
     return {};
 }
 
-core::Result<void> checkHasRoom(const StoredSet &set)
+core::Result<void> checkMayJoin(const api::AccessRequest &request,
+                                std::span<const AccessRequest> earlier, core::Timestamp now)
 {
-    // A read that needs no approval can finish or fail before the next one is submitted, so that
-    // doesn't end a set of reads.
-    const auto endsSet = [&](const SetMember &member) {
-        return set.isOfChanges ? !member.isPending()
-                               : member.status == RequestStatus::Rejected ||
-                                     member.status == RequestStatus::Cancelled ||
-                                     member.status == RequestStatus::Expired;
-    };
-    if (set.isFull())
-        return failure(ErrorCode::WrongState,
-                       u"This set already has all %1 of its requests."_s.arg(set.size));
-    if (std::ranges::any_of(set.members, endsSet))
-        return failure(ErrorCode::WrongState, u"This set has ended. Submit a new one."_s);
+    if (auto fits = checkCanBeInSet(request); !fits || earlier.empty())
+        return fits;
+    if (auto same = checkMatchesMember(request, earlier.front(), now); !same)
+        return same;
+    if (std::ranges::any_of(earlier, [&](const AccessRequest &member) {
+            return mayBeForSameSecret(request, member);
+        }))
+        return failure(ErrorCode::InvalidValue, u"This secret is already part of the set."_s,
+                       request.undoesId ? u"/undoes_id"_s : u"/target_secret_ref"_s);
     return {};
-}
-
-core::Result<void> checkIsFull(int submitted, int size)
-{
-    if (submitted == size)
-        return {};
-    return failure(ErrorCode::WrongState,
-                   u"This set cannot be approved until all its requests have been submitted (%1 of "
-                   u"%2 so far)."_s.arg(submitted)
-                       .arg(size));
 }
 
 bool needsVotes(const api::AccessRequest &request)
 {
-    return !request.set || (request.set->isFull() && !request.waitsForSet.value_or(false));
+    return !request.waitsForSet.value_or(false);
 }
 
 void adjustActions(AccessRequest &member, const StoredSet &set, const Caller &caller)

@@ -5,10 +5,9 @@
 #include "server/requests/sets/stored_set.h"
 #include "shared/core/result.h"
 
-namespace sb::domain {
+#include <span>
 
-/// Checks `setId` and `setSize` as they were sent. Fails with InvalidValue.
-[[nodiscard]] core::Result<void> checkSetFields(const api::AccessRequest &request);
+namespace sb::domain {
 
 /// Checks that this kind of request can be in a set. Fails with InvalidValue.
 [[nodiscard]] core::Result<void> checkCanBeInSet(const api::AccessRequest &request);
@@ -19,16 +18,13 @@ namespace sb::domain {
                                                     const api::AccessRequest &member,
                                                     core::Timestamp now);
 
-/// Fails with WrongState if the set has ended or is full.
-[[nodiscard]] core::Result<void> checkHasRoom(const StoredSet &set);
+/// Checks that the request can follow the `earlier` members of a new set. Fails with InvalidValue.
+[[nodiscard]] core::Result<void> checkMayJoin(const api::AccessRequest &request,
+                                              std::span<const AccessRequest> earlier,
+                                              core::Timestamp now);
 
-/// Fails with WrongState until all members have been submitted. Without this rule, the requester
-/// could hold back the last member to choose when the others are written.
-[[nodiscard]] core::Result<void> checkIsFull(int submitted, int size);
-
-/// Returns whether the request is open for votes as far as its set is concerned. False until the
-/// set is full, and while the request only waits for the other members. `set` and `waitsForSet`
-/// must be filled in.
+/// Returns false while the request only waits for the other members of its set. `waitsForSet` must
+/// be filled in.
 [[nodiscard]] bool needsVotes(const api::AccessRequest &request);
 
 /// Adjusts what the caller may do with a member, because stopping one change stops the whole set.

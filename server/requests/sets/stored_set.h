@@ -49,8 +49,6 @@ struct StoredSet
     /// Oldest first, without the requests that corrections have replaced.
     std::vector<SetMember> members = {};
 
-    [[nodiscard]] bool isFull() const { return std::ssize(members) == size; }
-
     [[nodiscard]] bool isFetched() const
     {
         return std::ranges::any_of(members, &SetMember::isFetched);

@@ -193,15 +193,12 @@ Result<void> checkTypeOfDraft(const api::RequestDraft &draft)
     return {};
 }
 
-} // namespace
-
-Result<api::RequestPreview> previewRequest(const UnitOfWork &unitOfWork,
-                                           const domain::CallContext &call,
-                                           const api::PlacedDraft &draft)
+/// Checks everything that needs no database. Returns the location as it was sent.
+Result<domain::Location> locationOfDraft(const api::PlacedDraft &draft)
 {
     if (const auto typed = checkTypeOfDraft(draft); !typed)
         return failure(typed);
-    const auto sent = domain::locationOf(
+    auto sent = domain::locationOf(
         {.providerType = draft.targetProviderType,
          .providerConfig = draft.targetProviderConfig,
          .secretRef = draft.targetSecretRef,
@@ -210,55 +207,84 @@ Result<api::RequestPreview> previewRequest(const UnitOfWork &unitOfWork,
         return failure(sent);
     if (const auto named = domain::checkTargetKeys(draft.targetKeys, u"/target_keys"_s); !named)
         return failure(named);
+    return sent;
+}
 
-    using Preview = MaybeAudited<api::RequestPreview>;
-    return unitOfWork.write(call, [&](Transaction &tx) -> Result<Preview> {
-        const auto mayList = [&](const domain::ScopeTarget &place) {
-            return domain::mayListSecret(call.actor, place);
-        };
-        const auto found = findPlace(tx, secretOfDraft(*sent, draft), mayList);
-        if (!found && found.error().code == ErrorCode::MissingPermission)
-            return failure(
-                ErrorCode::MissingPermission,
-                u"You need the permission secret.list to see the keys of this secret."_s);
-        const auto refusal = found ? found->storeRefusal : std::optional(found.error());
-        if (refusal && sent->clusterName && mayBeLockedSecret(tx, *sent, mayList))
-            return Preview{.value = previewOfLockedSecret(*refusal)};
-        if (!found)
-            return failure(found);
-        Preview preview;
-        if (found->secretId) {
-            if (const auto asked = askForKeys(tx, call.actor, *found->secretId))
-                preview.events.push_back(*asked);
-            const bool hasRival = draft.type == api::RequestType::Patch &&
-                                  storage::request_warnings::hasForeignRival(tx, *found->secretId,
-                                                                             draft, call.actor.id);
-            preview.value = previewOf(
-                draft, found->place.location,
-                storage::secret_pages::find(tx, *found->secretId).value().facts, hasRival);
-            addOutdatedKeys(tx, call.actor, *found->secretId, draft, preview.value);
-        } else {
-            preview.value = previewOf(draft, found->place.location,
-                                      {.isUnseen = storage::secret_pages::isUnseen(
-                                           tx, found->place.storeId, found->place.location)});
-        }
-        addNewSecretWarnings(tx, call.actor,
-                             {.draft = draft, .place = found->place, .wasSeen = found->wasSeen},
-                             preview.value);
-        warnOfRefusal(u"cannot_delete"_s, refusalOfDelete(tx, *found, draft), preview.value);
-        warnOfRefusal(u"invalid_target"_s, refusalOfPath(tx, call.actor, *found, draft),
-                      preview.value);
-        warnOfLocks(*found, draft.type, preview.value);
-        preview.value.secretId = found->secretId;
-        preview.value.secretName =
-            storage::secret_names::load(tx, found->place.storeId).nameOf(found->place.location);
-        preview.value.isLocked = found->isLocked;
-        // A request with a wrong project or environment would be refused, so the preview shows no
-        // workflow. The preview still shows the keys.
-        if (domain::checkExpectedOwner(
-                {.projectId = draft.projectId, .environment = draft.environment}, found->place))
-            addRules(tx, found->place, draft.type, preview.value);
-        return preview;
+using AuditedPreview = MaybeAudited<api::RequestPreview>;
+
+Result<AuditedPreview> previewAt(Transaction &tx, const domain::CallContext &call,
+                                 const api::PlacedDraft &draft, const domain::Location &sent)
+{
+    const auto mayList = [&](const domain::ScopeTarget &place) {
+        return domain::mayListSecret(call.actor, place);
+    };
+    const auto found = findPlace(tx, secretOfDraft(sent, draft), mayList);
+    if (!found && found.error().code == ErrorCode::MissingPermission)
+        return failure(ErrorCode::MissingPermission,
+                       u"You need the permission secret.list to see the keys of this secret."_s);
+    const auto refusal = found ? found->storeRefusal : std::optional(found.error());
+    if (refusal && sent.clusterName && mayBeLockedSecret(tx, sent, mayList))
+        return AuditedPreview{.value = previewOfLockedSecret(*refusal)};
+    if (!found)
+        return failure(found);
+    AuditedPreview preview;
+    if (found->secretId) {
+        if (const auto asked = askForKeys(tx, call.actor, *found->secretId))
+            preview.events.push_back(*asked);
+        const bool hasRival =
+            draft.type == api::RequestType::Patch &&
+            storage::request_warnings::hasForeignRival(tx, *found->secretId, draft, call.actor.id);
+        preview.value =
+            previewOf(draft, found->place.location,
+                      storage::secret_pages::find(tx, *found->secretId).value().facts, hasRival);
+        addOutdatedKeys(tx, call.actor, *found->secretId, draft, preview.value);
+    } else {
+        preview.value = previewOf(draft, found->place.location,
+                                  {.isUnseen = storage::secret_pages::isUnseen(
+                                       tx, found->place.storeId, found->place.location)});
+    }
+    addNewSecretWarnings(tx, call.actor,
+                         {.draft = draft, .place = found->place, .wasSeen = found->wasSeen},
+                         preview.value);
+    warnOfRefusal(u"cannot_delete"_s, refusalOfDelete(tx, *found, draft), preview.value);
+    warnOfRefusal(u"invalid_target"_s, refusalOfPath(tx, call.actor, *found, draft), preview.value);
+    warnOfLocks(*found, draft.type, preview.value);
+    preview.value.secretId = found->secretId;
+    preview.value.secretName =
+        storage::secret_names::load(tx, found->place.storeId).nameOf(found->place.location);
+    preview.value.isLocked = found->isLocked;
+    // A request with a wrong project or environment would be refused, so the preview shows no
+    // workflow. The preview still shows the keys.
+    if (domain::checkExpectedOwner({.projectId = draft.projectId, .environment = draft.environment},
+                                   found->place))
+        addRules(tx, found->place, draft.type, preview.value);
+    return preview;
+}
+
+} // namespace
+
+Result<api::RequestPreview> previewRequest(const UnitOfWork &unitOfWork,
+                                           const domain::CallContext &call,
+                                           const api::PlacedDraft &draft)
+{
+    const auto sent = locationOfDraft(draft);
+    if (!sent)
+        return failure(sent);
+    return unitOfWork.write(call,
+                            [&](Transaction &tx) { return previewAt(tx, call, draft, *sent); });
+}
+
+Result<std::optional<api::RequestPreview>> previewIfPossible(const UnitOfWork &unitOfWork,
+                                                             const domain::CallContext &call,
+                                                             const api::PlacedDraft &draft)
+{
+    using Optional = MaybeAudited<std::optional<api::RequestPreview>>;
+    const auto sent = locationOfDraft(draft);
+    if (!sent)
+        return std::optional<api::RequestPreview>();
+    return unitOfWork.write(call, [&](Transaction &tx) -> Result<Optional> {
+        const auto preview = previewAt(tx, call, draft, *sent);
+        return preview ? Optional{.value = preview->value, .events = preview->events} : Optional();
     });
 }
 

@@ -13,4 +13,10 @@ namespace sb::services {
                                                                const domain::CallContext &call,
                                                                const api::PlacedDraft &draft);
 
+/// Returns no preview where `previewRequest` would refuse the draft, and doesn't audit that as a
+/// refusal, because the caller didn't ask for a preview.
+[[nodiscard]] core::Result<std::optional<api::RequestPreview>>
+previewIfPossible(const UnitOfWork &unitOfWork, const domain::CallContext &call,
+                  const api::PlacedDraft &draft);
+
 } // namespace sb::services

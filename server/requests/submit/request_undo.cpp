@@ -68,8 +68,6 @@ Result<Submission> RequestUndo::submissionFor(const domain::CallContext &call, c
         undo.justification = wanted.justification;
         undo.notBefore = wanted.notBefore;
         undo.correctsId = wanted.correctsId;
-        undo.setId = wanted.setId;
-        undo.setSize = wanted.setSize;
         undo.overwriteNewer = wanted.overwriteNewer;
         undo.undoesId = id;
         undo.restoresSecret = undone->deletesSecret;

@@ -20,8 +20,8 @@ public:
     [[nodiscard]] core::Result<api::UndoPreview> preview(const domain::CallContext &call,
                                                          const QUuid &id) const;
 
-    /// Reads only `justification`, `notBefore`, `correctsId`, `overwriteNewer`, `setId` and
-    /// `setSize` of `wanted`. Returns the errors of `preview` and of RequestSubmission::submit.
+    /// Reads only `justification`, `notBefore`, `correctsId` and `overwriteNewer` of `wanted`.
+    /// Returns the errors of `preview` and of RequestSubmission::submit.
     [[nodiscard]] core::Result<domain::AccessRequest>
     submit(const domain::CallContext &call, const QUuid &id,
            const api::AccessRequest &wanted) const;

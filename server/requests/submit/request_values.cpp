@@ -3,6 +3,7 @@
 #include "server/platform/crypto/storage_envelope.h"
 #include "server/requests/request_audit.h"
 #include "server/requests/submit/request_submission.h"
+#include "server/requests/values/asked_value_rules.h"
 #include "server/requests/values/secret_wrap_repository.h"
 #include "shared/api/store_rules.h"
 #include "shared/codec/value_hints.h"
@@ -51,6 +52,26 @@ bool hasRoomFor(storage::Transaction &tx, const QUuid &requesterId, qint64 bytes
     constexpr qint64 smallRequestBytes = 64LL * 1024;
     return bytes <= smallRequestBytes ||
            bytes + storage::wraps::bytesStoredFor(tx, requesterId) <= maxBytesStored;
+}
+
+core::Result<void> checkRoomFor(storage::Transaction &tx, const QUuid &requesterId, qint64 bytes)
+{
+    if (hasRoomFor(tx, requesterId, bytes))
+        return {};
+    return core::failure(
+        core::Error{.code = core::ErrorCode::RateLimited,
+                    .message = u"The values in your open requests would exceed the 64 MiB limit. "
+                               u"Wait for some requests to finish, or withdraw them."_s,
+                    .retryAfterSeconds = secondsUntilRoom});
+}
+
+qint64 countedBytesOf(const api::AccessRequest &request,
+                      const std::vector<domain::SecretWrap> &wraps)
+{
+    qint64 bytes = 0;
+    for (const domain::SecretWrap &wrap : wraps)
+        bytes += domain::countedBytes(request, wrap.keyName, wrap.byteLength);
+    return bytes;
 }
 
 AuditEvent wrapCreated(const domain::SecretWrap &wrap, qint64 ttlSeconds)

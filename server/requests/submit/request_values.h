@@ -28,6 +28,12 @@ inline constexpr int secondsUntilRoom = 60;
 /// Limits each requester to 64 MiB of stored values, so that nobody can fill the database. New
 /// values totaling 64 KiB or less are always accepted.
 [[nodiscard]] bool hasRoomFor(storage::Transaction &tx, const QUuid &requesterId, qint64 bytes);
+/// Like `hasRoomFor`, for a submission. Returns RateLimited.
+[[nodiscard]] core::Result<void> checkRoomFor(storage::Transaction &tx, const QUuid &requesterId,
+                                              qint64 bytes);
+/// Returns how much the request's values count toward that limit.
+[[nodiscard]] qint64 countedBytesOf(const api::AccessRequest &request,
+                                    const std::vector<domain::SecretWrap> &wraps);
 
 [[nodiscard]] AuditEvent wrapCreated(const domain::SecretWrap &wrap, qint64 ttlSeconds);
 

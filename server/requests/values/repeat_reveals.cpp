@@ -66,6 +66,14 @@ core::Result<AccessRequest> RepeatReveals::underAccess(storage::Transaction &tx,
     return wanted;
 }
 
+core::Result<void> RepeatReveals::checkWasApproved(const AccessRequest &stored)
+{
+    if (stored.accessRequestId && stored.isPending())
+        return failure(core::ErrorCode::WrongState,
+                       u"Timed access has just ended. Create a new request."_s);
+    return {};
+}
+
 AuditEvent RepeatReveals::eventOf(const AccessRequest &repeatReveal)
 {
     return requestEvent(u"request.reveal_again"_s, repeatReveal.accessRequestId.value(),

@@ -20,6 +20,9 @@ public:
 
     /// Returns the audit event that links the first request to the repeat reveal.
     [[nodiscard]] static AuditEvent eventOf(const domain::AccessRequest &repeatReveal);
+    /// Returns WrongState if a request that was just submitted is a repeat reveal whose access
+    /// ended before it could be approved.
+    [[nodiscard]] static core::Result<void> checkWasApproved(const domain::AccessRequest &stored);
 
 private:
     [[nodiscard]] std::optional<domain::AccessRequest>

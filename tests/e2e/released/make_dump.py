@@ -84,11 +84,11 @@ class MakeDump(DatabaseTest):
         facts["member"] = self.ask(201, "scim", "POST /scim/v2/Users", {"userName": "kim@example.org"})["id"]
         self.ask(201, "scim", "POST /scim/v2/Groups", {"displayName": "audit", "members": [{"value": facts["member"]}]})
 
-    def add_work_since_0_10(self, facts):
-        first = self.submit("set/user", key_values={"K": "shop"}, set_size=2)
-        facts["set"] = [first, self.submit("set/password", key_values={"K": "changeme"}, set_id=first)]
-        self.approve(first)
-        facts["incomplete_set"] = self.submit("incomplete", key_values={"K": "v"}, set_size=2)
+    def add_work_since_0_11(self, facts):
+        changes = [{"target_provider_type": "file", "target_secret_ref": secret, "justification": "test", "key_values": {"K": value}}
+                   for secret, value in (("set/user", "shop"), ("set/password", "changeme"))]
+        facts["set"] = [member["id"] for member in self.ask(201, "developer", "POST /request-sets", {"type": "patch", "requests": changes})]
+        self.approve(facts["set"][0])
 
     def test_make_dump(self):
         self.install(PROGRAMS)
@@ -99,7 +99,7 @@ class MakeDump(DatabaseTest):
                  "pending": self.submit("pending", key_values={"K": "typed"}),
                  "approved": self.approve(self.submit("approved", key_values={"K": "typed", "RANDOM": {"generate": {}}}))}
         for minor, add_work in ((3, self.add_work_since_0_3), (4, self.add_work_since_0_4), (5, self.add_work_since_0_5),
-                                (6, self.add_work_since_0_6), (10, self.add_work_since_0_10)):
+                                (6, self.add_work_since_0_6), (11, self.add_work_since_0_11)):
             if int(VERSION.split(".")[1]) >= minor:
                 add_work(facts)
         self.stop(self.port)

@@ -32,10 +32,12 @@ class RewindTest(DatabaseTest):
     def start_again(self):
         return self.start(NEW, self.port, SB_METRICS_REFRESH="1s")
 
-    def submit(self, secret, value, store_type="file", **more):
-        return self.ask(201, "developer", "POST /requests", {
-            "target_provider_type": store_type, "target_secret_ref": secret, "key_values": {"PASSWORD": value}, "justification": "a test",
-            **more})["id"]
+    @staticmethod
+    def change_of(secret, value, store_type="file", **more):
+        return {"target_provider_type": store_type, "target_secret_ref": secret, "key_values": {"PASSWORD": value}, "justification": "a test", **more}
+
+    def submit(self, *change, **more):
+        return self.ask(201, "developer", "POST /requests", self.change_of(*change, **more))["id"]
 
     def approved(self, *change, **more):
         request = self.submit(*change, **more)
@@ -202,8 +204,8 @@ class StartingServer(RewindTest):
         unchecked = self.approved("app/db", "second", "vault")
         self.sql(f"""UPDATE secrets SET version = '1', status = 'present', known_since = now()
                      WHERE id = (SELECT secret_id FROM access_requests WHERE id = '{unchecked}')""")
-        members = [self.submit("app/cache", "together", set_size=2)]
-        members.append(self.submit("app/unknown", "together", set_id=self.ask(200, "developer", f"GET /requests/{members[0]}")["set_id"]))
+        changes = [self.change_of(secret, "together") for secret in ("app/cache", "app/unknown")]
+        members = [member["id"] for member in self.ask(201, "developer", "POST /request-sets", {"type": "patch", "requests": changes})]
         for member in members:
             self.ask(200, "approver", f"POST /requests/{member}/approve", {})
         self.servers[self.port].kill()

@@ -9,6 +9,8 @@ from harness import SOURCE
 from released_server import NEW, DatabaseTest
 
 DUMPS = pathlib.Path(f"{SOURCE}/tests/e2e/released")
+# The upgrade also withdraws this request. test_whole_sets_upgrade.py covers that.
+INCOMPLETE_SET = json.loads((DUMPS / "0.10.0.json").read_text("utf-8"))["incomplete_set"]
 RULE = ("policy_id", "workflow_id", "min_approvers", "approver_role_id", "allow_self_approval", "further_groups", "project_id", "environment")
 
 
@@ -37,7 +39,8 @@ class UpgradeTest(DatabaseTest):
 
     def migrate_and_compare(self, failing=()):
         """Migrates, and checks each request that was open. Only those in `failing` may end."""
-        before = {each: (row, names) for each, (row, names) in self.requests().items() if row["status"] in ("pending", "approved")}
+        before = {each: (row, names) for each, (row, names) in self.requests().items()
+                  if row["status"] in ("pending", "approved") and each != INCOMPLETE_SET}
         in_rules = self.names_in_rules()
         self.assertTrue(before)
         self.migrate(NEW)

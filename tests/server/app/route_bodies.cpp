@@ -47,6 +47,10 @@ const std::map<QByteArray, BodyOf> &bodies()
                             {u"justification"_s, u"because"_s}};
     QJsonObject patched = asked;
     patched.insert(u"key_values"_s, QJsonObject{{u"K"_s, u"v"_s}});
+    QJsonObject second = patched;
+    second.insert(u"target_secret_ref"_s, u"app/api"_s);
+    const BodyOf set{{{"type", K::Text, true}, {"requests", K::List, true}},
+                     {{u"type"_s, u"patch"_s}, {u"requests"_s, QJsonArray{patched, second}}}};
     // No field is required here: PUT rejects an incomplete workflow with 422, not 400.
     const std::vector<BodyMember> workflow{{"description"},
                                            {"min_approvers", K::Integer},
@@ -173,6 +177,8 @@ const std::map<QByteArray, BodyOf> &bodies()
          {{{"group_name", K::Text, true}, {"role_id", K::Uuid, true}, {"scope", K::Object}},
           {{u"group_name"_s, u"leads"_s}, {u"role_id"_s, uuid}}}},
         {"POST /api/v1/scim-tokens", {{{"name", K::Text, true}}, {{u"name"_s, u"directory"_s}}}},
+        {"POST /api/v1/request-sets", set},
+        {"POST /api/v1/request-sets/check", set},
         {"POST /api/v1/requests", {patch, patched}},
         {"POST /api/v1/requests/check", {patch, patched}},
         {"POST /api/v1/requests/read", {read, asked}},

@@ -104,6 +104,8 @@ const std::map<QByteArray, QString> &gates()
         {"GET /api/v1/reports/known-values", u"audit.read"_s},
         {"GET /api/v1/reports/requests", u"request.read_all"_s},
         {"GET /api/v1/events", u"bearer"_s},
+        {"POST /api/v1/request-sets", u"secret.request"_s},
+        {"POST /api/v1/request-sets/check", u"secret.request"_s},
         {"POST /api/v1/requests", u"secret.request"_s},
         {"POST /api/v1/requests/check", u"secret.request"_s},
         {"POST /api/v1/requests/read", u"secret.request"_s},

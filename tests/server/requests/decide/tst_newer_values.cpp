@@ -398,16 +398,13 @@ private Q_SLOTS:
         const QStringList ids = m_broker->submitApprovedSet(twoSecrets);
         for (const QJsonObject &job : m_broker->claimAll())
             m_broker->write(job);
-        const auto undo = [&](const QString &id, QJsonObject body) {
-            body.insert(u"justification"_s, u"back"_s);
-            return m_broker->act(u"undo"_s, id, developer, body).object().value(u"id").toString();
-        };
         const QString partialUndo = u"partial_undo"_s;
-        QVERIFY(warningsOf(undo(ids[0], {})).contains(partialUndo));
-        const QString first = undo(ids[0], ofSize(2));
-        QVERIFY(!warningsOf(first).contains(partialUndo));
-        QVERIFY(!warningsOf(undo(ids[1], inSet(first))).contains(partialUndo));
-        QVERIFY(!warningsOf(first).contains(partialUndo));
+        const QJsonObject single =
+            m_broker->act(u"undo"_s, ids[0], developer, {{u"justification"_s, u"back"_s}}).object();
+        QVERIFY(warningsOf(single.value(u"id").toString()).contains(partialUndo));
+        for (const QString &id :
+             m_broker->submitMembers({undoOf(ids[0]), undoOf(ids[1])}, u"undo"_s))
+            QVERIFY(!warningsOf(id).contains(partialUndo));
     }
 
     void previewListsKeysThatOthersChangedSinceTheLastReveal()

@@ -255,14 +255,19 @@ void TestKeyChanges::newVersionRefreshesKeysAndKeepsSimilarKeyWarning()
 
 void TestKeyChanges::setMembersShowThatKeysAreBeingLookedUp()
 {
-    const QJsonObject first =
-        m_fixture->submit(SecretFixture::patchOf(u"shop/web"_s, {u"K"_s}, {{u"set_size"_s, 2}}));
+    const QJsonArray bodies{SecretFixture::patchOf(u"shop/web"_s, {u"K"_s}),
+                            SecretFixture::patchOf(u"shop/mail"_s, {u"K"_s})};
+    const QJsonObject set{{u"type"_s, u"patch"_s}, {u"requests"_s, bodies}};
+    const QJsonArray made =
+        m_fixture->send("POST", u"/request-sets"_s, set, u"developer"_s).json().toArray();
     const auto isRefreshing = [&] {
-        const QString members = u"/requests?with_summary=true&set_id="_s + first[u"id"].toString();
+        const QString members =
+            u"/requests?with_summary=true&set_id="_s + made[0][u"id"].toString();
         return m_fixture->read(members, u"approver"_s)[0][u"key_changes"][u"is_refreshing"];
     };
     QCOMPARE(isRefreshing(), QJsonValue(true));
-    m_agent->complete(m_agent->claim(), {{u"secret"_s, secretWith(1, knownKeys)}});
+    for (qsizetype left = bodies.size(); left > 0; --left)
+        m_agent->complete(m_agent->claim(), {{u"secret"_s, secretWith(1, knownKeys)}});
     QCOMPARE(isRefreshing(), QJsonValue(false));
 }
 

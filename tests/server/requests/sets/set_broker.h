@@ -24,14 +24,15 @@ inline QString pointerOf(const Reply &reply)
     return reply.object().value(u"errors")[0][u"pointer"].toString();
 }
 
-inline QJsonObject ofSize(int size)
+/// Returns the body of POST /request-sets.
+inline QJsonObject setBodyOf(const QJsonArray &members, const QString &type = u"patch"_s)
 {
-    return {{u"set_size"_s, size}};
+    return {{u"type"_s, type}, {u"requests"_s, members}};
 }
 
-inline QJsonObject inSet(const QString &id)
+inline QJsonObject undoOf(const QString &id)
 {
-    return {{u"set_id"_s, id}};
+    return {{u"undoes_id"_s, id}, {u"justification"_s, u"broken"_s}};
 }
 
 inline QJsonObject changeOf(const QString &ref, const QJsonObject &more = {})
@@ -64,20 +65,29 @@ public:
 
     QString submitId(const QJsonObject &body) { return submit(body).value(u"id").toString(); }
 
+    Reply trySubmitSet(const QJsonArray &members, const QString &type = u"patch"_s,
+                       const QString &who = developer)
+    {
+        return send("POST", u"/request-sets"_s, setBodyOf(members, type), who);
+    }
+
+    /// Submits the bodies as one set, and returns the IDs.
+    QStringList submitMembers(const QJsonArray &members, const QString &type = u"patch"_s)
+    {
+        const Reply reply = trySubmitSet(members, type);
+        if (reply.status != 201)
+            qFatal("the set was refused: %s", reply.body.constData());
+        return eachOf(reply.json(), u"id"_s);
+    }
+
     /// Submits one change or read for each secret, and returns the IDs. `more` adds members.
     QStringList submitSet(const QStringList &refs, const QJsonObject &more = {},
                           bool isRead = false)
     {
-        QStringList ids;
-        for (const QString &ref : refs) {
-            QJsonObject body = isRead ? readOf(ref, {u"K"_s}, more) : changeOf(ref, more);
-            if (ids.isEmpty())
-                body.insert(u"set_size"_s, refs.size());
-            else
-                body.insert(u"set_id"_s, ids.first());
-            ids.append(submitId(body));
-        }
-        return ids;
+        QJsonArray bodies;
+        for (const QString &ref : refs)
+            bodies.append(isRead ? readOf(ref, {u"K"_s}, more) : changeOf(ref, more));
+        return submitMembers(bodies, isRead ? u"read"_s : u"patch"_s);
     }
 
     QStringList submitApprovedSet(const QStringList &refs, const QJsonObject &more = {})

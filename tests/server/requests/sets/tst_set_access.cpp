@@ -63,13 +63,12 @@ private:
     /// Returns a set with running access to `app/a`, and a one-time read of two keys of `ref`.
     QStringList mixedSet(const QString &ref)
     {
-        QJsonObject first = SetBroker::readOf(u"app/a"_s, {u"K"_s}, forAnHour);
-        first.insert(u"set_size"_s, 2);
-        const QString id = m_broker->submitId(first);
-        const QString once =
-            m_broker->submitId(SetBroker::readOf(ref, {u"K"_s, u"L"_s}, inSet(id)));
-        start({id});
-        return {id, once};
+        const QStringList ids =
+            m_broker->submitMembers({SetBroker::readOf(u"app/a"_s, {u"K"_s}, forAnHour),
+                                     SetBroker::readOf(ref, {u"K"_s, u"L"_s})},
+                                    u"read"_s);
+        start({ids[0]});
+        return ids;
     }
 
     Reply end(const QString &id, const QString &who = approver)

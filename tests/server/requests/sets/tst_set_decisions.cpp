@@ -250,9 +250,8 @@ private Q_SLOTS:
     {
         const QString who = u"responder"_s;
         m_broker->addUser(who, {u"oncall"_s});
-        const QString first = m_broker->submitId(changeOf(u"app/x"_s, ofSize(2)));
-        QCOMPARE(emergency(first, {first}, who).error(), u"wrong_state"_s);
-        const QStringList ids{first, m_broker->submitId(changeOf(u"app/y"_s, inSet(first)))};
+        const QStringList ids = m_broker->submitSet({u"app/x"_s, u"app/y"_s});
+        const QString &first = ids[0];
         const QString rival = m_broker->submitId(changeOf(u"app/y"_s));
         QCOMPARE(pointerOf(emergency(first, ids, who)), u"/seen_warnings"_s);
         QCOMPARE(emergency(rival, {rival}, who).error(), u"invalid_value"_s);

@@ -80,15 +80,12 @@ private Q_SLOTS:
     void setSendsOneApprovalRequestAndOneResultPerRecipient()
     {
         test::setChannels(*m_broker, {chat, u"email:approvers"_s, u"email:requester"_s});
-        const QString id = m_broker->submitId(changeOf(u"app/a"_s, ofSize(3)));
-        QStringList ids{id, m_broker->submitId(changeOf(u"other/b"_s, inSet(id)))};
-        QCOMPARE(subjects(), QStringList());
-        ids.append(m_broker->submitId(changeOf(u"other/c"_s, inSet(id))));
+        const QStringList ids = m_broker->submitSet({u"app/a"_s, u"other/b"_s, u"other/c"_s});
         const QString question = u": developer wants to change 3 secrets"_s;
         QCOMPARE(subjects(), QStringList({u"admin"_s + question, u"approver"_s + question,
                                           u"chat"_s + question, u"colleague"_s + question,
                                           u"partial: developer wants to change app/a"_s}));
-        for (const QString &member : std::as_const(ids))
+        for (const QString &member : ids)
             m_broker->approve(member);
         const auto jobs = m_broker->claimAll();
         m_broker->write(jobs[ids[0]]);
@@ -187,7 +184,6 @@ private Q_SLOTS:
     void remindersSkipMembersWithEnoughApprovals()
     {
         const QStringList ids = m_broker->submitSet(twoSecrets);
-        m_broker->submit(changeOf(u"app/incomplete"_s, ofSize(2)));
         m_broker->approve(ids[0]);
         QCOMPARE(
             m_broker->value("SELECT string_agg(r.id::text, ' ') FROM access_requests r, users u "
@@ -214,21 +210,6 @@ private Q_SLOTS:
                  qPrintable(text));
         for (const QString &id : ids)
             QVERIFY(m_broker->act(u"remind"_s, id, developer).body.contains("the last hour"));
-    }
-
-    void onlyTheRequesterIsNotifiedThatAnIncompleteSetHasEnded()
-    {
-        test::setChannels(*m_broker,
-                          {chat, u"webhook:https://hooks.example/in"_s, u"email:requester"_s});
-        for (const bool isRejected : {false, true}) {
-            const QString id = m_broker->submitId(changeOf(u"app/a"_s, ofSize(3)));
-            m_broker->submit(changeOf(u"app/b"_s, inSet(id)));
-            QCOMPARE((isRejected ? m_broker->reject(id) : m_broker->cancel(id)).status, 200);
-        }
-        m_broker->update(m_broker->submitId(changeOf(u"app/a"_s, ofSize(2))), "status = 'expired'");
-        QCOMPARE(
-            m_broker->value("SELECT string_agg(DISTINCT channel, ' ') FROM notification_outbox"),
-            u"email:developer@example.org"_s);
     }
 
     void webhookIsSentForEachMemberWithSetIdAndSize()

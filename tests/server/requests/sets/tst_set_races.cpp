@@ -115,19 +115,26 @@ private Q_SLOTS:
         QCOMPARE(m_broker->count("access_requests WHERE status = 'pending'"), 0);
     }
 
-    void setNeverGetsTooManyMembers()
+    void setsThatListNewSecretsInOppositeOrdersDoNotDeadlock()
     {
-        for (int round = 1; round <= rounds; ++round) {
-            const QString id = m_broker->submitId(changeOf(u"free/first"_s, ofSize(3)));
-            std::vector<RacingCall> joins;
-            for (const QString &ref : {u"free/a"_s, u"free/a"_s, u"free/b"_s, u"free/c"_s})
-                joins.push_back({u"/requests"_s, developer, changeOf(ref, inSet(id))});
-            QCOMPARE(race(joins).count(201), 2);
-            QCOMPARE(m_broker->jobCount(), 3 * round);
+        // The server retries after a deadlock, so count the attempts. A rollback keeps the count.
+        m_broker->sql("CREATE SEQUENCE added_secrets; "
+                      "CREATE FUNCTION count_secret() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN "
+                      "PERFORM nextval('added_secrets'), pg_sleep(0.01); RETURN NULL; END $$; "
+                      "CREATE TRIGGER count_secret AFTER INSERT ON secrets FOR EACH ROW "
+                      "EXECUTE FUNCTION count_secret()");
+        QJsonArray forward;
+        QJsonArray backward;
+        for (int at = 0; at < 20; ++at) {
+            forward.append(changeOf(u"free/new-%1"_s.arg(at)));
+            backward.prepend(forward.last());
         }
-        QCOMPARE(m_broker->count("(SELECT FROM access_requests GROUP BY set_id, secret_id HAVING "
-                                 "count(*) > 1) AS twins"),
-                 0);
+        const QList<int> statuses = race({{u"/request-sets"_s, developer, setBodyOf(forward)},
+                                          {u"/request-sets"_s, developer, setBodyOf(backward)}});
+        const QString added = m_broker->value("SELECT last_value FROM added_secrets");
+        m_broker->sql("DROP FUNCTION count_secret CASCADE; DROP SEQUENCE added_secrets");
+        QCOMPARE(statuses, QList<int>(2, 201));
+        QCOMPARE(added, u"20"_s);
     }
 };
 

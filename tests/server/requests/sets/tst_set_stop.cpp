@@ -156,13 +156,10 @@ private Q_SLOTS:
         QCOMPARE(m_broker->statuses(waiting), u"expired approved"_s);
     }
 
-    void incompleteSetExpires()
+    void expiryOfOneMemberIsExplainedOnTheOthers()
     {
-        const QString id = m_broker->submitId(changeOf(u"free/a"_s, ofSize(3)));
-        const QStringList ids{id, m_broker->submitId(changeOf(u"free/b"_s, inSet(id)))};
-        awaitSweepers();
-        QCOMPARE(m_broker->statuses(ids), u"pending pending"_s);
-        end(id, u"expired"_s);
+        const QStringList ids = m_broker->submitSet(twoSecrets);
+        end(ids[0], u"expired"_s);
         QTRY_COMPARE(m_broker->statuses(ids), u"expired expired"_s);
         QCOMPARE(m_broker->request(ids[1]).value(u"progress_text"),
                  u"Expired. Another request in the set expired."_s);

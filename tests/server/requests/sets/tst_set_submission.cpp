@@ -1,4 +1,4 @@
-// Starting and joining a set, and correcting or undoing its members.
+// Submitting and checking a set, and correcting or undoing its members.
 #include "server/requests/sets/set_rules.h"
 #include "tests/server/requests/sets/set_broker.h"
 
@@ -16,6 +16,28 @@ class TestSetSubmission : public QObject
 private:
     std::unique_ptr<SetBroker> m_broker;
 
+    static QJsonObject withValue(const QString &ref, const QString &value,
+                                 const QJsonObject &more = {})
+    {
+        QJsonObject body = changeOf(ref, more);
+        body.insert(u"key_values"_s, QJsonObject{{u"K"_s, value}});
+        return body;
+    }
+
+    static QJsonArray check(SetBroker &broker, const QJsonArray &members,
+                            const QString &type = u"patch"_s, const QString &who = developer)
+    {
+        return broker.send("POST", u"/request-sets/check"_s, setBodyOf(members, type), who)
+            .object()
+            .value(u"members")
+            .toArray();
+    }
+
+    static QStringList pointersOf(const QJsonValue &problem)
+    {
+        return test::eachOf(problem[u"errors"], u"pointer"_s);
+    }
+
 private Q_SLOTS:
 
     void initTestCase() { m_broker = std::make_unique<SetBroker>(); }
@@ -24,17 +46,17 @@ private Q_SLOTS:
 
     void init() { m_broker->forgetRequests(); }
 
-    void setIdIsIdOfFirstRequest()
+    void setHasIdOfFirstRequest()
     {
-        const QJsonObject first = m_broker->submit(changeOf(u"app/a"_s, ofSize(3)));
-        const QString id = first.value(u"id").toString();
-        QCOMPARE(first.value(u"set_id"), id);
-        QCOMPARE(first.value(u"set")[u"action"], u"change 3 secrets"_s);
-        const QJsonObject second = m_broker->submit(changeOf(u"app/b"_s, inSet(id)));
-        QCOMPARE(second.value(u"set")[u"id"], id);
-        QCOMPARE(second.value(u"set")[u"counts"][u"pending"], 2);
-        QCOMPARE(second.value(u"progress_text"),
-                 u"2 of 3 submitted. Nothing is written until all are submitted and approved."_s);
+        const Reply reply = m_broker->trySubmitSet({changeOf(u"app/a"_s), changeOf(u"app/b"_s)});
+        QCOMPARE(reply.status, 201);
+        const QJsonArray members = reply.json().toArray();
+        const QString id = members[0][u"id"].toString();
+        for (const QJsonValue member : members) {
+            QCOMPARE(member[u"set_id"], id);
+            QCOMPARE(member[u"set"][u"action"], u"change 2 secrets"_s);
+            QCOMPARE(member[u"set"][u"counts"][u"pending"], 2);
+        }
         QCOMPARE(m_broker->count("audit_events WHERE action = 'request.submit' AND metadata ->> "
                                  "'set_id' = '" +
                                  id.toLatin1() + "'"),
@@ -42,51 +64,222 @@ private Q_SLOTS:
         QVERIFY(!m_broker->submit(changeOf(u"app/single"_s)).contains(u"set"));
     }
 
-    void invalidFirstRequestIsRejected_data()
+    void membersKeepTheOrderInWhichTheyWereSent()
     {
-        QTest::addColumn<QJsonObject>("body");
-        const auto with = [](const QString &name, const QJsonValue &value) {
-            return changeOf(u"app/a"_s, {{u"set_size"_s, 2}, {name, value}});
-        };
-        QTest::newRow("size 0") << changeOf(u"app/a"_s, ofSize(0));
-        QTest::newRow("size 1") << changeOf(u"app/a"_s, ofSize(1));
-        QTest::newRow("size 51") << changeOf(u"app/a"_s, ofSize(51));
-        QTest::newRow("size and ID")
-            << with(u"set_id"_s, QUuid::createUuid().toString(QUuid::WithoutBraces));
-        QTest::newRow("value from a colleague") << with(
-            u"key_values"_s,
-            QJsonObject{{u"L"_s, QJsonObject{{u"ask"_s, QJsonObject{{u"email"_s,
-                                                                     u"admin@example.org"_s}}}}}});
+        QStringList refs;
+        QJsonArray bodies;
+        for (int at = api::maxSetSize; at > 0; --at) {
+            refs.append(u"app/%1"_s.arg(at));
+            bodies.append(changeOf(refs.last()));
+        }
+        const QJsonArray members = m_broker->trySubmitSet(bodies).json().toArray();
+        QCOMPARE(test::eachOf(members, u"target_secret_ref"_s), refs);
+        QCOMPARE(m_broker->inboxOf(approver), test::eachOf(members, u"id"_s));
     }
 
-    void invalidFirstRequestIsRejected()
+    void retryReplaysResponseWithoutValuesOrChecks()
+    {
+        const QByteArray body = test::jsonText(setBodyOf(
+            {withValue(u"app/a"_s, u"changeme"_s), withValue(u"app/b"_s, u"changeme"_s)}));
+        const auto send = [&] {
+            return m_broker->post(u"/api/v1/request-sets"_s, u"admin"_s, body,
+                                  {{"Idempotency-Key", "once"}});
+        };
+        const Reply first = send();
+        QCOMPARE(first.status, 201);
+        QCOMPARE(send().body, first.body);
+        QCOMPARE(m_broker->count("access_requests"), 2);
+        for (const char *text : {"changeme", "value_checks", "placeholder"})
+            QVERIFY2(!first.body.contains(text), text);
+    }
+
+    void malformedSetIsRejected_data()
+    {
+        QTest::addColumn<QJsonObject>("body");
+        QTest::addColumn<QString>("error");
+        QTest::addColumn<QString>("pointer");
+        const QJsonObject first = changeOf(u"app/a"_s);
+        QJsonArray tooMany;
+        for (int at = 0; at <= api::maxSetSize; ++at)
+            tooMany.append(changeOf(u"app/%1"_s.arg(at)));
+        const QString value = u"invalid_value"_s;
+        const QString field = u"invalid_field"_s;
+        QTest::newRow("no members") << setBodyOf({}) << value << u"/requests"_s;
+        QTest::newRow("51 members") << setBodyOf(tooMany) << value << u"/requests"_s;
+        QTest::newRow("unknown type") << setBodyOf({first}, u"delete"_s) << value << u"/type"_s;
+        QTest::newRow("not an object") << setBodyOf({first, 1}) << field << u"/requests/1"_s;
+        QTest::newRow("read among changes")
+            << setBodyOf({first, SetBroker::readOf(u"app/b"_s, {u"K"_s})}) << field
+            << u"/requests/1/target_keys"_s;
+        QTest::newRow("undo without an ID") << setBodyOf({QJsonObject(), QJsonObject()}, u"undo"_s)
+                                            << field << u"/requests/0/undoes_id"_s;
+        const QString stranger = QUuid::createUuid().toString(QUuid::WithoutBraces);
+        QTest::newRow("another requester")
+            << setBodyOf({first, changeOf(u"app/b"_s, {{u"requester_id"_s, stranger}})})
+            << u"identity_mismatch"_s << u"/requests/1/requester_id"_s;
+    }
+
+    void malformedSetIsRejected()
     {
         QFETCH(const QJsonObject, body);
-        for (const QString &path : {u"/requests"_s, u"/requests/check"_s}) {
+        for (const QString &path : {u"/request-sets"_s, u"/request-sets/check"_s}) {
             const Reply refused = m_broker->send("POST", path, body, developer);
-            QCOMPARE(refused.error(), u"invalid_value"_s);
-            QCOMPARE(pointerOf(refused), u"/set_size"_s);
+            QTEST(refused.error(), "error");
+            QTEST(pointerOf(refused), "pointer");
         }
+    }
+
+    void oneMemberCanBeCheckedButNotSubmitted()
+    {
+        QCOMPARE(check(*m_broker, {changeOf(u"app/a"_s)}).size(), 1);
+        QCOMPARE(pointerOf(m_broker->trySubmitSet({changeOf(u"app/a"_s)})), u"/requests"_s);
+    }
+
+    void singleRoutesPointToTheSetRoute()
+    {
+        const QString id = m_broker->submitSet(twoSecrets).first();
+        for (const QJsonObject &link : {QJsonObject{{u"set_size"_s, 2}}, {{u"set_id"_s, id}}}) {
+            for (const Reply &refused :
+                 {m_broker->trySubmit(changeOf(u"app/a"_s, link)),
+                  m_broker->trySubmit(SetBroker::readOf(u"app/a"_s, {}, link)),
+                  m_broker->act(u"undo"_s, id, developer, link)}) {
+                QCOMPARE(refused.error(), u"invalid_field"_s);
+                QVERIFY2(refused.body.contains("/api/v1/request-sets"), refused.body.constData());
+            }
+        }
+    }
+
+    void oneRefusedMemberStopsTheWholeSet_data()
+    {
+        QTest::addColumn<QJsonObject>("body");
+        QTest::addColumn<QString>("text");
+        QTest::addColumn<QString>("pointer");
+        const QString ref = u"/target_secret_ref"_s;
+        const QJsonObject ask{{u"ask"_s, QJsonObject{{u"email"_s, u"admin@example.org"_s}}}};
+        const QString unknown = QUuid::createUuid().toString(QUuid::WithoutBraces);
+        QTest::newRow("same secret") << changeOf(u"app/a"_s) << u"already part"_s << ref;
+        QTest::newRow("same secret, with its default mount")
+            << changeOf(u"app/a"_s, SetBroker::inMount(u"secret"_s)) << u"already part"_s << ref;
+        QTest::newRow("later time")
+            << changeOf(u"app/b"_s, tomorrow()) << u"same time"_s << QString();
+        QTest::newRow("value from a colleague")
+            << changeOf(u"app/b"_s, {{u"key_values"_s, QJsonObject{{u"L"_s, ask}}}})
+            << u"cannot ask"_s << QString();
+        QTest::newRow("correction") << changeOf(u"app/b"_s, {{u"corrects_id"_s, unknown}})
+                                    << u"correction"_s << u"/corrects_id"_s;
+        QTest::newRow("value in the reason")
+            << withValue(u"app/b"_s, u"x7Kq-92mf-Lp3z"_s,
+                         {{u"justification"_s, u"now x7Kq-92mf-Lp3z"_s}})
+            << u"reason"_s << u"/justification"_s;
+        QTest::newRow("kept value")
+            << changeOf(u"app/b"_s,
+                        {{u"key_values"_s, QJsonObject{{u"K"_s, QJsonObject{{u"keep"_s, true}}}}}})
+            << u"can only be kept"_s << u"/key_values/K"_s;
+    }
+
+    void oneRefusedMemberStopsTheWholeSet()
+    {
+        QFETCH(const QJsonObject, body);
+        QFETCH(const QString, text);
+        QFETCH(const QString, pointer);
+        const QJsonArray members{changeOf(u"app/a"_s), body, changeOf(u"app/c"_s)};
+        const Reply refused = m_broker->trySubmitSet(members);
+        QCOMPARE(refused.error(), u"invalid_value"_s);
+        QVERIFY2(refused.body.contains(text.toUtf8()), refused.body.constData());
+        QCOMPARE(pointerOf(refused), QString(u"/requests/1"_s + pointer));
+
+        const QJsonArray results = check(*m_broker, members);
+        QVERIFY(results[0][u"problem"].isUndefined() && results[2][u"problem"].isUndefined());
+        const QJsonValue problem = results[1][u"problem"];
+        QCOMPARE(problem[u"status"], 422);
+        QVERIFY(problem[u"detail"].toString().contains(text));
+        QCOMPARE(pointersOf(problem).value(0), pointer);
+        QCOMPARE(m_broker->count("access_requests") + m_broker->count("secret_wraps"), 0);
+    }
+
+    void memberOutsideTheRequestersGrantsIsRefusedAndAudited()
+    {
+        const QString who = u"narrow"_s;
+        m_broker->grant(m_broker->addUser(who), developer, R"({"secret_ref_prefix":"app/"})");
+        const Reply refused =
+            m_broker->trySubmitSet({changeOf(u"app/a"_s), changeOf(u"other/b"_s)}, u"patch"_s, who);
+        QCOMPARE(refused.error(), u"missing_permission"_s);
+        QCOMPARE(pointerOf(refused), u"/requests/1"_s);
+        QCOMPARE(m_broker->count("access_requests"), 0);
+        QCOMPARE(m_broker->count("audit_events WHERE action = 'request.submit' AND status = "
+                                 "'denied' AND metadata ->> 'reason' LIKE 'You need%other/b%'"),
+                 1);
+    }
+
+    void oneResponseListsTheValueProblemsOfAllMembers()
+    {
+        const QJsonObject checked{{u"check_values"_s, true}};
+        const QJsonArray members{withValue(u"app/a"_s, u"changeme"_s, checked),
+                                 withValue(u"app/b"_s, u"x7Kq-92mf-Lp3z"_s, checked),
+                                 withValue(u"app/c"_s, u"changeme"_s, checked)};
+        const Reply refused = m_broker->trySubmitSet(members);
+        QCOMPARE(refused.status, 412);
+        QCOMPARE(pointersOf(refused.object()),
+                 QStringList({u"/requests/0/key_values/K"_s, u"/requests/2/key_values/K"_s}));
+        QCOMPARE(pointersOf(check(*m_broker, members)[2][u"problem"]),
+                 QStringList{u"/key_values/K"_s});
+        QCOMPARE(m_broker->count("access_requests"), 0);
+    }
+
+    void smallMembersCountTogetherTowardTheStorageLimit()
+    {
+        QJsonArray members;
+        for (int at = 0; at < api::maxSetSize; ++at)
+            members.append(
+                withValue(u"app/%1"_s.arg(at), QString(at < 25 ? 60'000 : 120'000, u'x')));
+        QVERIFY(test::jsonText(setBodyOf(members)).size() > 4 * 1024 * 1024);
+        QCOMPARE(m_broker->trySubmitSet(members).status, 201);
+        m_broker->sql("UPDATE secret_wraps SET byte_length = 2000000");
+        QCOMPARE(m_broker->trySubmit(members[0].toObject()).status, 201);
+        QCOMPARE(m_broker->trySubmitSet({members[0], members[1]}).error(), u"rate_limited"_s);
+    }
+
+    void checkReturnsEachPreviewToThoseWhoMayListTheSecret()
+    {
+        const QJsonArray members{withValue(u"app/a"_s, {}), withValue(u"strict/b"_s, {})};
+        const QJsonArray results = check(*m_broker, members);
+        QCOMPARE(results.size(), 2);
+        for (qsizetype at = 0; at < results.size(); ++at) {
+            const QJsonObject draft{{u"type"_s, u"patch"_s},
+                                    {u"target_provider_type"_s, u"vault"_s},
+                                    {u"target_secret_ref"_s, members[at][u"target_secret_ref"]},
+                                    {u"target_keys"_s, QJsonArray{u"K"_s}}};
+            const Reply single = m_broker->send("POST", u"/requests/preview"_s, draft, developer);
+            QCOMPARE(single.status, 200);
+            QCOMPARE(results[at].toObject(), QJsonObject({{u"preview"_s, single.object()}}));
+        }
+
+        m_broker->sql(
+            R"(INSERT INTO roles (name, permissions) VALUES ('asker', '["secret.request"]'))");
+        m_broker->addUser(u"asker"_s, {u"asker"_s});
+        const int denied = m_broker->count("audit_events WHERE status = 'denied'");
+        QCOMPARE(check(*m_broker, members, u"patch"_s, u"asker"_s),
+                 QJsonArray({QJsonObject(), QJsonObject()}));
+        QCOMPARE(m_broker->count("audit_events WHERE status = 'denied'"), denied);
         QCOMPARE(m_broker->count("access_requests"), 0);
     }
 
     void setCanWaitForFirstAgentButNotForUnknownStore()
     {
         SetBroker broker;
-        const auto inFiles = [](const QString &ref, const QJsonObject &more) {
+        const auto inFiles = [](const QString &ref, const QJsonObject &more = {}) {
             QJsonObject body = changeOf(ref, more);
             body.insert(u"target_provider_type"_s, u"file"_s);
             return body;
         };
-        const QJsonObject first = inFiles(u"app/a"_s, ofSize(2));
-        QJsonObject mistyped = first;
-        mistyped.insert(u"cluster_name"_s, u"ue"_s);
-        for (const QString &path : {u"/requests"_s, u"/requests/check"_s})
-            QCOMPARE(broker.send("POST", path, mistyped, developer).error(), u"invalid_target"_s);
+        const QJsonArray mistyped{inFiles(u"app/a"_s, {{u"cluster_name"_s, u"ue"_s}}),
+                                  inFiles(u"app/b"_s)};
+        QCOMPARE(broker.trySubmitSet(mistyped).error(), u"invalid_target"_s);
+        QCOMPARE(check(broker, mistyped)[0][u"problem"][u"error"], u"invalid_target"_s);
 
-        QCOMPARE(broker.send("POST", u"/requests/check"_s, first, developer).status / 100, 2);
-        const QString id = broker.submitId(first);
-        QCOMPARE(broker.trySubmit(inFiles(u"app/b"_s, inSet(id))).status, 201);
+        const QJsonArray members{inFiles(u"app/a"_s), inFiles(u"app/b"_s)};
+        QVERIFY(check(broker, members)[1][u"problem"].isUndefined());
+        QCOMPARE(broker.trySubmitSet(members).status, 201);
         QCOMPARE(broker.count("access_requests r JOIN stores s ON s.id = r.store_id WHERE "
                               "s.awaits_agent AND r.set_id IS NOT NULL"),
                  2);
@@ -106,113 +299,45 @@ private Q_SLOTS:
             QVERIFY(!domain::checkCanBeInSet(request));
     }
 
-    void dryRunAcceptsSetSizeWithoutCreatingRequest()
-    {
-        QCOMPARE(
-            m_broker
-                ->send("POST", u"/requests/check"_s, changeOf(u"app/a"_s, ofSize(50)), developer)
-                .status,
-            204);
-        QCOMPARE(m_broker->count("access_requests"), 0);
-    }
-
-    void memberWithDuplicateSecretOrOtherTypeOrScheduleIsRejected_data()
-    {
-        QTest::addColumn<QJsonObject>("body");
-        QTest::addColumn<QString>("text");
-        QTest::newRow("same secret") << changeOf(u"app/a"_s) << u"already part"_s;
-        QTest::newRow("same secret, with its default mount")
-            << changeOf(u"app/a"_s, SetBroker::inMount(u"secret"_s)) << u"already part"_s;
-        QTest::newRow("read") << SetBroker::readOf(u"app/b"_s, {}) << u"changes and reads"_s;
-        QTest::newRow("later time") << changeOf(u"app/b"_s, tomorrow()) << u"same time"_s;
-    }
-
-    void memberWithDuplicateSecretOrOtherTypeOrScheduleIsRejected()
-    {
-        QFETCH(QJsonObject, body);
-        QFETCH(const QString, text);
-        body.insert(u"set_id"_s, m_broker->submitId(changeOf(u"app/a"_s, ofSize(2))));
-        const Reply refused = m_broker->trySubmit(body);
-        QCOMPARE(refused.error(), u"invalid_value"_s);
-        QVERIFY2(refused.body.contains(text.toUtf8()), refused.body.constData());
-        QCOMPARE(m_broker->count("access_requests"), 1);
-    }
-
     void membersMustShareStoreAndEnvironment()
     {
         SetBroker broker;
         broker.watchShop({});
         const test::PlayedAgent other(broker, test::servedVault(u"us"_s, u"secret"_s));
-        const auto in = [](const QString &store, const QString &ref, QJsonObject more) {
-            more.insert(u"cluster_name"_s, store);
-            return changeOf(ref, more);
+        const auto in = [](const QString &store, const QString &ref) {
+            return changeOf(ref, {{u"cluster_name"_s, store}});
         };
-        const QString id = broker.submitId(in(u"eu"_s, u"app/a"_s, ofSize(2)));
-        QVERIFY(broker.trySubmit(in(u"us"_s, u"app/b"_s, inSet(id))).body.contains("same store"));
-        QVERIFY(broker.trySubmit(in(u"eu"_s, u"shop/b"_s, inSet(id)))
-                    .body.contains("same environment"));
-        QCOMPARE(broker.trySubmit(in(u"eu"_s, u"app/b"_s, inSet(id))).status, 201);
+        const QJsonObject first = in(u"eu"_s, u"app/a"_s);
+        for (const auto &[second, text] : {std::pair(in(u"us"_s, u"app/b"_s), u"same store"_s),
+                                           {in(u"eu"_s, u"shop/b"_s), u"same environment"_s}}) {
+            QVERIFY(broker.trySubmitSet({first, second}).body.contains(text.toUtf8()));
+            QVERIFY(
+                check(broker, {first, second})[1][u"problem"][u"detail"].toString().contains(text));
+        }
+        QCOMPARE(broker.trySubmitSet({first, in(u"eu"_s, u"app/b"_s)}).status, 201);
     }
 
-    void addingMemberRequiresSameRequesterAndValidSetId()
+    void membersThatNeedNoApprovalStartWithTheirSet_data()
     {
-        const QString id = m_broker->submitId(changeOf(u"app/a"_s, ofSize(3)));
-        const QString second = m_broker->submitId(changeOf(u"app/b"_s, inSet(id)));
-        const QString single = m_broker->submitId(changeOf(u"app/single"_s));
-        const QString unknown = QUuid::createUuid().toString(QUuid::WithoutBraces);
-        for (const auto &[setId, who] : {std::pair(id, u"admin"_s),
-                                         {second, developer},
-                                         {single, developer},
-                                         {unknown, developer}})
-            QVERIFY(m_broker->trySubmit(changeOf(u"app/c"_s, inSet(setId)), who)
-                        .body.contains("You have no set with this ID."));
-    }
-
-    void fullOrEndedSetRejectsNewMembers()
-    {
-        const QString full = m_broker->submitSet(twoSecrets).first();
-        QCOMPARE(m_broker->trySubmit(changeOf(u"app/c"_s, inSet(full))).error(), u"wrong_state"_s);
-        const QString ended = m_broker->submitId(changeOf(u"app/a"_s, ofSize(2)));
-        QCOMPARE(m_broker->cancel(ended).status, 200);
-        QVERIFY(m_broker->trySubmit(changeOf(u"app/c"_s, inSet(ended))).body.contains("has ended"));
-        QCOMPARE(m_broker->progressOf(ended), u"Withdrawn. Nothing was written."_s);
-    }
-
-    void votingIsBlockedUntilAllMembersAreSubmitted_data()
-    {
+        QTest::addColumn<QStringList>("refs");
         QTest::addColumn<bool>("isRead");
-        QTest::newRow("changes") << false;
-        QTest::newRow("reads") << true;
+        QTest::addColumn<QString>("statuses");
+        const QStringList free{u"free/a"_s, u"free/b"_s};
+        const QStringList mixed{u"app/a"_s, u"free/b"_s};
+        QTest::newRow("changes") << free << false << u"approved approved"_s;
+        QTest::newRow("reads") << free << true << u"approved approved"_s;
+        QTest::newRow("one change needs approval")
+            << QStringList{u"free/a"_s, u"app/b"_s} << false << u"pending pending"_s;
+        QTest::newRow("one read needs approval") << mixed << true << u"pending approved"_s;
     }
 
-    void votingIsBlockedUntilAllMembersAreSubmitted()
+    void membersThatNeedNoApprovalStartWithTheirSet()
     {
+        QFETCH(const QStringList, refs);
         QFETCH(const bool, isRead);
-        const auto member = [&](const QString &ref, const QJsonObject &more) {
-            return m_broker->submitId(isRead ? SetBroker::readOf(ref, {}, more)
-                                             : changeOf(ref, more));
-        };
-        const QString id = member(u"app/a"_s, ofSize(2));
-        QCOMPARE(m_broker->vote(id).error(), u"wrong_state"_s);
-        QCOMPARE(m_broker->request(id).value(u"may_decide"), false);
-        QCOMPARE(m_broker->inboxOf(approver), QStringList());
-        QVERIFY(m_broker->act(u"remind"_s, id, developer).body.contains("rest of its set"));
-        member(u"other/b"_s, inSet(id));
-        QCOMPARE(m_broker->inboxOf(partial), QStringList{id});
-        QCOMPARE(m_broker->count("audit_events WHERE action = 'request.set_submitted' AND "
-                                 "correlation_id = '" +
-                                 id.toLatin1() + "'"),
-                 1);
-        QCOMPARE(m_broker->vote(id).status, 200);
-    }
-
-    void autoApprovedSetStartsWhenLastMemberIsSubmitted()
-    {
-        const QString id = m_broker->submitId(changeOf(u"free/a"_s, ofSize(2)));
-        QCOMPARE(m_broker->jobCount(), 0);
-        QCOMPARE(m_broker->submit(changeOf(u"free/b"_s, inSet(id))).value(u"status"),
-                 u"approved"_s);
-        QCOMPARE(m_broker->jobCount(), 2);
+        QFETCH(const QString, statuses);
+        QCOMPARE(m_broker->statuses(m_broker->submitSet(refs, {}, isRead)), statuses);
+        QCOMPARE(m_broker->jobCount(), statuses.count(u"approved"));
     }
 
     void correctionReplacesOriginalMember()
@@ -220,7 +345,6 @@ private Q_SLOTS:
         const QStringList ids = m_broker->submitSet(threeSecrets);
         m_broker->approve(ids[0]);
         m_broker->approve(ids[1]);
-        // Like a released client, this names no set.
         const QJsonObject correction =
             m_broker->submit(changeOf(u"app/a"_s, {{u"corrects_id"_s, ids[0]}}));
         const QString id = correction.value(u"id").toString();
@@ -239,21 +363,10 @@ private Q_SLOTS:
         QCOMPARE(m_broker->statuses({id, ids[1], ids[2]}), u"approved approved approved"_s);
     }
 
-    void correctionDoesNotCountAsAdditionalMember()
-    {
-        const QString id = m_broker->submitId(changeOf(u"app/a"_s, ofSize(2)));
-        const QString correction =
-            m_broker->submitId(changeOf(u"app/a"_s, {{u"corrects_id"_s, id}}));
-        QCOMPARE(m_broker->vote(correction).error(), u"wrong_state"_s);
-        const QString last = m_broker->submitId(changeOf(u"app/b"_s, inSet(id)));
-        QCOMPARE(m_broker->inboxOf(approver), QStringList({correction, last}));
-    }
-
-    void correctionCannotChangeSecretRequestKindScheduleOrSet()
+    void correctionCannotChangeSecretRequestKindOrSchedule()
     {
         const QJsonObject time = tomorrow();
         const QStringList ids = m_broker->submitSet(twoSecrets, time);
-        const QString otherSet = m_broker->submitId(changeOf(u"app/x"_s, ofSize(2)));
         const auto correct = [&](QJsonObject body) {
             body.insert(u"corrects_id"_s, ids[0]);
             return m_broker->trySubmit(body).body;
@@ -262,8 +375,6 @@ private Q_SLOTS:
         QVERIFY(correct(changeOf(twoSecrets[1], time)).contains("same secret"));
         QVERIFY(correct(SetBroker::readOf(twoSecrets[0], {})).contains("changes and reads"));
         QVERIFY(correct(changeOf(twoSecrets[0])).contains("same time"));
-        QVERIFY(correct(changeOf(twoSecrets[0], inSet(otherSet))).contains("different set"));
-        QVERIFY(correct(changeOf(twoSecrets[0], ofSize(2))).contains("cannot start a set"));
         QCOMPARE(m_broker->statuses(ids), u"pending pending"_s);
         m_broker->approve(ids[0]);
         m_broker->approve(ids[1]);
@@ -302,12 +413,20 @@ private Q_SLOTS:
         for (const QJsonObject &job : m_broker->claimAll())
             m_broker->write(job);
         QCOMPARE(m_broker->members(ids[0], developer).at(0)[u"may_undo"], true);
-        const auto undo = [&](const QString &id, QJsonObject body) {
-            body.insert(u"justification"_s, u"broken"_s);
-            return m_broker->act(u"undo"_s, id, developer, body).object().value(u"id").toString();
-        };
-        const QString first = undo(ids[0], ofSize(2));
-        const QString second = undo(ids[1], inSet(first));
+        const QJsonObject unknown = undoOf(QUuid::createUuid().toString(QUuid::WithoutBraces));
+        const QJsonArray results =
+            check(*m_broker, {undoOf(ids[0]), undoOf(ids[0]), unknown}, u"undo"_s);
+        QCOMPARE(results[0].toObject().keys(), QStringList{u"undo_preview"_s});
+        QCOMPARE(pointersOf(results[1][u"problem"]), QStringList{u"/undoes_id"_s});
+        QCOMPARE(results[2][u"problem"][u"error"], u"not_found"_s);
+        const Reply refused = m_broker->trySubmitSet({undoOf(ids[0]), unknown}, u"undo"_s);
+        QCOMPARE(refused.status, 404);
+        QCOMPARE(pointerOf(refused), u"/requests/1"_s);
+
+        const QStringList undos =
+            m_broker->submitMembers({undoOf(ids[0]), undoOf(ids[1])}, u"undo"_s);
+        const QString &first = undos[0];
+        const QString &second = undos[1];
         QCOMPARE(m_broker->setOf(second).value(u"action"), u"undo changes to 2 secrets"_s);
         m_broker->approve(first);
         QCOMPARE(m_broker->statuses({first, second}), u"pending pending"_s);

@@ -83,7 +83,7 @@ private Q_SLOTS:
             QCOMPARE(event->data.value(u"set_id"), ids[0]);
             types.append(event->type);
         }
-        QVERIFY(types.contains("request.set_submitted"));
+        QVERIFY(types.contains("request.submit"));
     }
 
     void redactionAlsoAppliesToOtherMembers()

@@ -309,12 +309,9 @@ private Q_SLOTS:
     void eachSetMemberHasItsOwnCheckResults()
     {
         test::set_broker::SetBroker broker;
-        const QString id = broker.submitId(changeOf({{u"K"_s, u"fine"_s}}, {{u"set_size"_s, 2}}));
         const QJsonObject second =
-            changeOf({{u"K"_s, u"changeme"_s}},
-                     {{u"set_id"_s, id}, {u"target_secret_ref"_s, u"shop/mail"_s}});
-        QCOMPARE(broker.trySubmit(withMember(second, u"check_values"_s, true)).status, 412);
-        broker.submitId(second);
+            changeOf({{u"K"_s, u"changeme"_s}}, {{u"target_secret_ref"_s, u"shop/mail"_s}});
+        const QString id = broker.submitMembers({changeOf({{u"K"_s, u"fine"_s}}), second}).first();
         const QJsonArray members = broker.members(id, approver);
         QCOMPARE(findingsIn(members[0]), QStringList{u"K: placeholder"_s});
         QCOMPARE(findingsIn(members[1]), QStringList());
