@@ -72,11 +72,19 @@ export const keyAt = (pointer) => /^\/key_values(?:_b64)?\/([^/]+)/.exec(pointer
  */
 function messageIn({detail, errors = []}) {
   const sentences = errors.map((each) => {
-    const key = keyAt(each.pointer);
-    const name = key ? `The key “${key}”` : fieldNames[each.pointer];
+    // The members of a set have the same fields as single requests.
+    const pointer = each.pointer.replace(/^\/requests\/\d+/, '');
+    const key = keyAt(pointer);
+    const name = key ? `The key “${key}”` : fieldNames[pointer];
     return name && /^[a-z]/.test(each.detail) && `${name} ${each.detail.replace(/\.?$/, '.')}`;
   });
   return sentences.length > 0 && sentences.every(Boolean) ? sentences.join(' ') : detail;
+}
+
+/** @param {{error: string, detail: string, errors?: Problem['errors'], correlation_id?: string}} body */
+export function problemFrom(body) {
+  const reference = body.error === 'internal_error' ? ` ${body.correlation_id}` : '';
+  return new Problem(body.error, messageIn(body) + reference, body.errors);
 }
 
 /** @param {Response} reply */
@@ -89,8 +97,7 @@ async function problemOf(reply) {
     const text = `A proxy or another service responded instead of the server, with status ${reply.status}.`;
     return new Problem(reply.ok || reply.status === 404 ? 'offline' : 'proxy', text);
   }
-  const reference = body.error === 'internal_error' ? ` ${body.correlation_id}` : '';
-  const problem = new Problem(body.error, messageIn(body) + reference, body.errors);
+  const problem = problemFrom(body);
   problem.maxAge = Number(/max_age="?(\d+)/.exec(reply.headers.get('WWW-Authenticate') ?? '')?.[1] ?? 0);
   return problem;
 }

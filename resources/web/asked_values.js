@@ -1,5 +1,5 @@
 // Values that a requester asks other people to enter: the colleague's form, the dialog that creates a link, and the page that the link opens.
-import {call, get, isProblem, poster, root, sizeOf} from './api.js';
+import {call, get, isProblem, isUnclear, poster, root, sizeOf} from './api.js';
 import {copy} from './clipboard.js';
 import {button, h, setText, update} from './dom.js';
 import {Slip, ask, field, form, messageOf} from './forms.js';
@@ -42,7 +42,7 @@ function entry(wanted, post, maxKiB) {
      */
     async send(path, members) {
       if (value.isEmpty()) throw new Slip(value.input, 'Enter the value, or load it from a file.');
-      await postChecked(path, {...members, value: value.read().value, value_b64: value.read().base64}, [{key: wanted.key_name}])
+      await postChecked(path, {...members, value: value.read().value, value_b64: value.read().base64}, [{key: wanted.key_name, input: value.input}])
         .catch((error) => Promise.reject(isProblem(error, 'invalid_value') ? new Slip(value.input, error.message) : error));
       value.clear();
     },
@@ -131,9 +131,25 @@ export async function showLinkPage() {
     showGate('This link cannot be used', h('p', {}, messageOf(error)));
     return;
   }
-  const post = (/** @type {string} */ path, /** @type {object} */ body) => sizeOf(body) > 64 * 1024
-    ? Promise.reject(new Error('Values sent through a link are limited to about 60 KiB. Contact the person who sent you the link.'))
-    : call(path, {method: 'POST', body});
+  let mayHaveArrived = false;
+
+  /**
+   * @param {string} path
+   * @param {object} body
+   */
+  async function post(path, body) {
+    if (sizeOf(body) > 64 * 1024) throw new Error('Values sent through a link are limited to about 60 KiB. Contact the person who sent you the link.');
+    try {
+      return await call(path, {method: 'POST', body});
+    } catch (error) {
+      mayHaveArrived = mayHaveArrived || isUnclear(error);
+      // The server doesn't distinguish a used link from an invalid one.
+      if (!mayHaveArrived || !isProblem(error, 'not_found')) throw error;
+      throw new Error('Your earlier attempt may have worked, because this link can no longer be used. ' +
+        'Ask the person who sent you the link whether the value arrived.', {cause: error});
+    }
+  }
+
   // A 47 KiB file still fits in the call's 64 KiB limit once it is base64-encoded.
   const {fields, send} = entry(wanted, post, 47);
   showGate('Enter a value', form({fields, submit: 'Send value', async action() {

@@ -64,7 +64,7 @@ function keyRow(first, known, impliedKey, drop) {
     const isSameAsk = first.isKept && first.ask && [key, email, note].every((input) => input.value === input.defaultValue);
     if (kind.value === 'ask') return isSameAsk ? {key: first.key, isKept: true} : {key: name, ask: {email: email.value.trim(), note: note.value.trim()}};
     const isImported = first.isImported && value.read().value === first.value;
-    if (!value.isEmpty()) return {key: name, ...value.read(), isImported};
+    if (!value.isEmpty()) return {key: name, ...value.read(), isImported, input: value.input};
     if (isKept() && !value.isFromFile()) return {key: first.key, isKept: true};
     if (value.hasFault()) throw new Slip(value.input, `The key “${visible(name)}” has no value. Enter one, or leave the key out.`);
     return {key: name, value: '', isImported};
@@ -96,15 +96,20 @@ function keyRow(first, known, impliedKey, drop) {
 
 /**
  * Asks the user to confirm empty values. They are valid, but usually mean that the value was forgotten.
- * @param {DraftKey[]} keys
+ * @param {{name?: string, keys: DraftKey[]}[]} secrets They have names if the form is for several secrets.
  * @returns {Promise<boolean>} Whether the keys may be sent.
  */
-export async function confirmEmpty(keys) {
-  const names = keys.filter((each) => each.value === '').map((each) => `“${visible(each.key)}”`);
-  if (names.length === 0) return true;
-  const [title, submit] = names.length === 1 ? ['Write an empty value?', 'Write empty value'] : ['Write empty values?', 'Write empty values'];
-  const text = `You did not enter a value for ${names.join(', ')}. Any existing value will be replaced with an empty one.`;
-  return ask({title, submit, fields: [h('p', {}, text)], isDangerous: true});
+export async function confirmEmpty(secrets) {
+  const found = secrets.map(({name, keys}) => ({name, empty: keys.filter((each) => each.value === '').map((each) => `“${visible(each.key)}”`)}))
+    .filter(({empty}) => empty.length > 0);
+  if (found.length === 0) return true;
+  const isOne = found.length === 1 && found[0].empty.length === 1;
+  const [title, submit] = isOne ? ['Write an empty value?', 'Write empty value'] : ['Write empty values?', 'Write empty values'];
+  const lines = found.map(({name, empty}) => empty.join(', ') + (name ? ` in ${name}` : ''));
+  const which = lines.length > 1 ? 'these keys' : lines[0];
+  const fields = [h('p', {}, `You did not enter a value for ${which}. Any existing value will be replaced with an empty one.`),
+    lines.length > 1 && h('ul', {class: 'remarks'}, ...lines.map((line) => h('li', {class: 'remark warning'}, line)))];
+  return ask({title, submit, fields, isDangerous: true});
 }
 
 /**

@@ -47,6 +47,7 @@ export function knownValuesPage() {
     const address = email.value.trim();
     history.replaceState(null, '', addressOf(`${knownValuesPath}&${new URLSearchParams({email: address})}`));
     // Clear the old rows first, so that one person's rows never appear under another's email address.
+    work.clear();
     work.show([]);
     for (const line of [summary, gaps]) setText(line, '');
     let hasMore = false;

@@ -133,6 +133,9 @@ async function start() {
   setInterval(poll, pollMs);
 }
 
+// The icon's URL in index.html is relative, and browsers resolve it again whenever the page's URL changes.
+document.querySelector('link[rel=icon]')?.setAttribute('href', new URL('icon.svg', import.meta.url).href);
+
 // Clear the page on leaving, because the browser may cache it and show it again after a sign-out.
 window.addEventListener('pagehide', () => {
   discardPage();

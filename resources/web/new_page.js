@@ -11,7 +11,7 @@ import {formLock, lockedSecretText} from './locked.js';
 import {follow} from './notices.js';
 import {nowhere, placeFields} from './place_fields.js';
 import {confirmKeys, keyDoubt, keyModeOf} from './plain_values.js';
-import {previewer} from './preview.js';
+import {loadPreviewsNow, previewer} from './preview.js';
 import {navigate} from './router.js';
 import {findSecret} from './secret_page.js';
 import {knownSecretOf, secretPicker} from './secret_picker.js';
@@ -175,14 +175,14 @@ export function newPage() {
     if (lock.isLocked()) throw secretError(lockedSecretText);
     followType();
     // In these stores, the right keys for a change depend on what the secret holds, so wait for the preview.
-    if (write.checked && hasValueKey()) await preview.loadNow();
+    if (write.checked && hasValueKey()) await loadPreviewsNow([preview]);
     const draft = {type: read.checked ? 'read' : 'patch', ref, place: place.read(), keys: isForDatabaseUser() ? [] : keys.read(write.checked),
       isWhole: isWhole(), dueAt: write.checked ? due.read() : undefined,
       accessSeconds: read.checked ? access.read() : undefined,
       justification: justification.value.trim(), notBefore: write.checked ? later.read() : undefined, corrects: first.corrects};
     const body = bodyOf(draft);
     await confirmImports([{name: visible(ref), target: targetOf(draft), keys: draft.keys}]);
-    if (!await confirmEmpty(draft.keys)) return;
+    if (!await confirmEmpty([{keys: draft.keys}])) return;
     if (write.checked) await confirmKeys([{name: visible(ref), text: keyDoubt(draft.keys, preview.latest())}]);
     const request = await (read.checked ? post('requests/read', body) : postChecked('requests', body, draft.keys)).catch(explain);
     isSent = true;
@@ -209,6 +209,8 @@ export function newPage() {
     linkFault,
     first.corrects && h('p', {class: 'note plain'}, 'A new request will replace the original and will need its own approvals.',
       first.isFromSet && ' It stays in the set, and the other requests keep their approvals.'),
+    first.corrects && first.keys.some(({ask}) => ask && !ask.email) && h('p', {class: 'note warning'},
+      'Any links you have already sent will stop working. Create new ones after you submit the correction.'),
     !first.corrects && first.isFromSet && h('p', {class: 'note warning'}, 'This request is for one secret only, without the rest of its set.'),
     staysInSet && h('h2', {}, `${read.checked ? 'Read' : 'Change'} values in ${visible(first.ref)}`),
     !staysInSet && h('fieldset', {}, h('legend', {class: 'unseen'}, 'Action'), h('div', {class: 'switch'},

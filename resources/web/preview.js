@@ -8,16 +8,32 @@ import {holds} from './session.js';
 /** Preview errors that we don't show. Either the user isn't allowed to list the secret, or submitting will explain what is wrong. */
 const refusals = ['missing_permission', 'invalid_field', 'invalid_value', 'invalid_target', 'cluster_ambiguous'];
 
-/**
- * Loads one preview. Returns undefined if the server refuses it.
- * @param {object} body
- * @returns {Promise<RequestPreview | undefined>}
- */
-export const previewOnce = (body) =>
-  poster()('requests/preview', body).catch((error) => isProblem(error, ...refusals) ? undefined : Promise.reject(error));
+/** @typedef {{target?: object, keys: {type: string, target_keys: string[], removed_keys?: string[]}}} Question The fields of a preview's body. */
+/** @typedef {(questions: Question[]) => Promise<(RequestPreview | undefined)[]>} PreviewLoader A preview is undefined if the server refuses it. */
+
+/** @type {PreviewLoader} */
+export const previewEach = (questions) => Promise.all(questions.map(({target, keys}) =>
+  poster()('requests/preview', {...target, ...keys}).catch((error) => isProblem(error, ...refusals) ? undefined : Promise.reject(error))));
 
 /**
- * @param {() => {target?: object, keys: object}} read Returns the fields of the request body. `target` is unset until a secret is entered.
+ * Loads the previews for what a form holds right now. An agent that is being asked for the keys gets a few seconds to respond.
+ * @param {ReturnType<typeof previewer>[]} previewers
+ * @param {PreviewLoader} [load]
+ */
+export async function loadPreviewsNow(previewers, load = previewEach) {
+  if (!holds('secret.list')) return;
+  for (const each of previewers) each.check();
+  let waiting = previewers.map((each) => ({take: each.take, question: each.question()}));
+  for (let attempt = 1; attempt <= 4 && waiting.length > 0; ++attempt) {
+    if (attempt > 1) await new Promise((resolve) => setTimeout(resolve, previewers[0].pause));
+    const found = await load(waiting.map(({question}) => question));
+    waiting.forEach(({take, question}, at) => take(question, found[at]));
+    waiting = waiting.filter((_, at) => !found[at]?.secret_form && found[at]?.key_changes.is_refreshing);
+  }
+}
+
+/**
+ * @param {() => Question} read `target` is unset until a secret is entered.
  * @param {(preview?: RequestPreview) => void} show
  * @param {number} [pause] Milliseconds between polls while an agent is being asked for the keys.
  */
@@ -66,21 +82,14 @@ export function previewer(read, show, pause = 1000) {
     if (target) timer = setTimeout(load, 400, {...target, ...keys});
   }
 
-  /** Loads the preview for what the form holds right now. An agent that is being asked for the keys gets a few seconds to respond. */
-  async function loadNow() {
-    if (!holds('secret.list')) return;
-    check();
-    const {target, keys} = read();
-    for (let attempt = 1; ; ++attempt) {
-      const found = await previewOnce({...target, ...keys});
-      if (found?.secret_form || !found?.key_changes.is_refreshing || attempt === 4) {
-        if (JSON.stringify(target) === asked.target) preview = found;
-        draw();
-        return;
-      }
-      await new Promise((resolve) => setTimeout(resolve, pause));
-    }
+  /**
+   * @param {Question} question
+   * @param {RequestPreview} [found]
+   */
+  function take({target}, found) {
+    if (JSON.stringify(target) === asked.target) preview = found;
+    draw();
   }
 
-  return {element, check, loadNow, latest: () => preview, close: () => clearTimeout(timer)};
+  return {element, pause, check, question: read, take, latest: () => preview, close: () => clearTimeout(timer)};
 }

@@ -14,6 +14,7 @@ import {environmentText, secretTags} from './secret_text.js';
 import {holds, me} from './session.js';
 import {ago, exact} from './time.js';
 import {setTitle} from './title.js';
+import {undoDeletion} from './undo.js';
 import {counted, databaseUserType, storeText, visible} from './words.js';
 
 /** The number of keys shown initially. More would push the history out of view. */
@@ -118,7 +119,8 @@ export function secretPage(id) {
       drawKeys();
     };
     update(keyCard, h('h2', {}, 'Keys'), shown.length > 0 && h('ul', {class: 'secret-keys'}, ...shown.map((key) => keyItem(secret, key))),
-      h('p', {class: 'hint'}, withLocalTimes(secret.keys_text)),
+      // If the user can undo a deletion, `keys_text` explains how to do that with sbctl.
+      h('p', {class: 'hint'}, withLocalTimes(secret.delete_request_id && secret.deleted_text || secret.keys_text)),
       secret.keys.length > fewKeys && button(showsAllKeys ? 'Show fewer keys' : `Show all ${counted(secret.keys.length, 'key')}`, toggle, {class: 'quiet'}),
       ...rules(secret));
   }
@@ -144,6 +146,7 @@ export function secretPage(id) {
       return;
     }
     update(actions, ...takesRequests(secret) ? [secret.state === 'present' && button('Delete…', () => requestDelete(secret)),
+      secret.delete_request_id && button('Undo deletion…', () => undoDeletion(secret)),
       h('a', {'class': 'button', 'href': `${form}&action=read`, 'data-key': 'read'}, 'Read'),
       button('Rotate…', () => rotate(secret)), h('a', {'class': 'button primary', 'href': form, 'data-key': 'change'}, 'Change')] : []);
   }

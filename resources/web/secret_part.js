@@ -123,25 +123,22 @@ export function secretPart({secret_name: secretName, location: where, project_na
     mayExist: () => mayExist,
     /** True if the request was created, but failed immediately. */
     hasFailed: () => hasFailed,
-    /** In some stores, the right keys for a change depend on what the secret holds, so load a fresh preview. */
-    updatePreview: () => typesWithValueKey.includes(where.provider_type) && preview.loadNow(),
+    /** In some stores, the right keys for a change depend on what the secret holds. */
+    needsFreshPreview: typesWithValueKey.includes(where.provider_type),
     showSent,
+    bodyFor,
     /**
-     * Checks the request without creating it. Returns the problems with its values, or undefined if the server would refuse it.
+     * Shows the result of checking the request. Returns the problems with its values, or undefined if the server would refuse it.
      * @param {Entries} entered
-     * @param {number} [setSize]
+     * @param {unknown} [error]
      */
-    async check(entered, setSize) {
-      setText(fault, '');
-      try {
-        await poster()('requests/check', {...bodyFor(entered), set_size: setSize, check_values: true});
-        return [];
-      } catch (error) {
-        if (isValueRefusal(error)) return problemsIn(error, entered.keys, name);
-        explain(error, false);
-        return undefined;
-      }
+    showCheck(entered, error) {
+      if (!error) return [];
+      if (isValueRefusal(error)) return problemsIn(error, entered.keys, name);
+      explain(error, false);
+      return undefined;
     },
+    clearError: () => setText(fault, ''),
     /** @param {Entries} entered */
     async send(entered) {
       try {
@@ -150,12 +147,5 @@ export function secretPart({secret_name: secretName, location: where, project_na
         explain(error, isUnclear(error));
       }
     },
-    /**
-     * Sends the request as a member of a set. Keeps the values, because they're needed again if a later member fails.
-     * @param {Entries} entered
-     * @param {{set_size: number} | {set_id: string}} link
-     * @returns {Promise<AccessRequest>}
-     */
-    sendAsMember: (entered, link) => post('requests', {...bodyFor(entered), ...link}),
   };
 }

@@ -1,59 +1,76 @@
-// Submits the secrets of a form as one set, and withdraws it if any of them fails.
-import {get, isUnclear, poster} from './api.js';
-import {messageOf} from './forms.js';
-import {me} from './session.js';
-import {isSetOpen} from './sets.js';
+// Checks and submits whole sets. The server creates all members or none.
+import {Problem, isUnclear, poster, problemFrom, sizeOf} from './api.js';
 
-/** @typedef {{name: string, send: (link: {set_size: number} | {set_id: string}) => Promise<AccessRequest>}} Member */
+/** @typedef {{preview?: RequestPreview, undo_preview?: UndoPreview, problem?: Problem}} MemberCheck */
 
 /**
- * Withdraws a set. Throws unless it has ended with nothing written.
- * @param {string} id The set's ID.
+ * @param {string} type
+ * @param {object[]} requests The bodies that the members would have as single requests.
  */
-async function withdraw(id) {
-  try {
-    await poster()(`requests/${id}/cancel`, {actor_id: me().id});
-  } catch (error) {
-    /** @type {SetMember} */
-    const {set} = await get(`requests/${id}`);
-    if (isSetOpen(set) || set.counts.executed + set.counts.unknown > 0) throw error;
-  }
+function setBody(type, requests) {
+  const body = {type, requests};
+  // Check the size here, because the server would just close the connection, and the browser wouldn't say why.
+  if (sizeOf(body) > 8 * 1024 * 1024) throw new Error('These values are too large for one set (the limit is about 6 MiB). Split them across several sets.');
+  return body;
 }
 
-/** @param {() => boolean} isAbandoned True once the user has left the form. */
-export function setSubmitter(isAbandoned) {
-  /** The ID of a set that could not be withdrawn yet. */
-  let leftOver = '';
+/**
+ * Returns what the server finds for each member, without creating anything.
+ * @param {Parameters<typeof setBody>} members
+ * @returns {Promise<MemberCheck[]>}
+ */
+export async function checkSet(...members) {
+  const checked = await poster()('request-sets/check', setBody(...members));
+  return checked.members.map((/** @type {any} */ each) => ({...each, problem: each.problem && problemFrom(each.problem)}));
+}
 
-  /** Withdraws a partly submitted set. Runs before anything else is submitted, so that no secret gets two requests. */
-  async function withdrawLeftOver() {
-    if (!leftOver) return;
-    await withdraw(leftOver).catch((error) => Promise.reject(
-      new Error(`Part or all of the set was submitted, and it could not be withdrawn. Check it under “Mine”. ${messageOf(error)}`)));
-    leftOver = '';
-  }
+/**
+ * Loads the previews of a set's changes with one call.
+ * @type {import('./preview.js').PreviewLoader}
+ */
+export async function previewSet(questions) {
+  const requests = questions.map(({target, keys: {target_keys: names, removed_keys: removed = []}}) =>
+    ({...target, key_values: Object.fromEntries(names.map((name) => [name, removed.includes(name) ? {remove: true} : '']))}));
+  // Ignore a malformed member here. Checking the whole form later shows the error at its secret.
+  const checks = await checkSet('patch', requests).catch((error) => refusedMemberOf(error) ? [] : Promise.reject(error));
+  return questions.map((_, at) => checks[at]?.preview);
+}
 
-  /**
-   * @param {Member[]} members
-   * @returns {Promise<AccessRequest[]>}
-   */
-  async function submit(members) {
-    /** @type {AccessRequest[]} */
-    const made = [];
-    try {
-      for (const {send} of members) {
-        if (isAbandoned()) throw new Error('You left the form.');
-        made.push(await send(made.length === 0 ? {set_size: members.length} : {set_id: made[0].id}));
+/**
+ * Returns the position of the member that the server refused, and the error that it would have caused as a single request.
+ * @param {unknown} error
+ */
+export function refusedMemberOf(error) {
+  if (!(error instanceof Problem)) return undefined;
+  const at = /^\/requests\/(\d+)/.exec(error.errors[0]?.pointer ?? '')?.[1];
+  if (at === undefined) return undefined;
+  const prefix = `/requests/${at}`;
+  const errors = error.errors.filter(({pointer}) => `${pointer}/`.startsWith(`${prefix}/`))
+    .map(({pointer, detail}) => ({pointer: pointer.slice(prefix.length), detail}));
+  return {at: Number(at), problem: new Problem(error.code, error.message, errors)};
+}
+
+/** Submits the set of one form. Resubmitting it unchanged reuses the Idempotency-Key. */
+export function setSubmitter() {
+  const post = poster();
+  // True once a response was lost. A later error says nothing about that earlier call.
+  let mayExist = false;
+  return {
+    /**
+     * @param {Parameters<typeof setBody>} members
+     * @returns {Promise<AccessRequest[]>}
+     */
+    async submit(...members) {
+      try {
+        return await post('request-sets', setBody(...members));
+      } catch (error) {
+        if (!isUnclear(error)) throw error;
+        mayExist = true;
+        throw new Error('The set may or may not have been submitted. Resubmitting it unchanged will not create a duplicate. ' +
+          `${/** @type {Problem} */ (error).message}`, {cause: error});
       }
-      return made;
-    } catch (error) {
-      leftOver = made[0]?.id ?? '';
-      await withdrawLeftOver();
-      const outcome = made.length > 0 ? 'The set was withdrawn, so nothing will be written.'
-        : isUnclear(error) ? 'Nothing will be written. Resubmitting the form unchanged will not create a duplicate.' : 'Nothing was submitted.';
-      throw new Error(`Could not submit ${members[made.length].name}. ${messageOf(error)} ${outcome}`, {cause: error});
-    }
-  }
-
-  return {submit, withdrawLeftOver};
+    },
+    /** Returns the sentence that introduces a refusal. */
+    outcomeText: () => mayExist ? 'Your earlier attempt may have created the set. Check under “Mine”.' : 'Nothing was submitted.',
+  };
 }

@@ -1,22 +1,25 @@
 // A single form for changing several secrets. They share a reason, and each gets its own request, either separately or as part of a set.
-import {Problem} from './api.js';
+import {Problem, isUnclear, poster} from './api.js';
 import {fill, h, heading, setText} from './dom.js';
 import {severalDraft} from './drafts.js';
-import {Slip, field, form} from './forms.js';
+import {Cancelled, Slip, field, form, newId} from './forms.js';
 import {confirmImports} from './imported_values.js';
 import {confirmEmpty} from './key_rows.js';
 import {lockedSecretText} from './locked.js';
 import {confirmKeys, keyDoubt} from './plain_values.js';
+import {loadPreviewsNow, previewEach} from './preview.js';
 import {navigate} from './router.js';
 import {findSecret} from './secret_page.js';
 import {secretPart, valuesAreLost} from './secret_part.js';
-import {setSubmitter} from './set_submission.js';
+import {checkSet, previewSet, refusedMemberOf, setSubmitter} from './set_submission.js';
 import {confirmProblems} from './value_checks.js';
 import {counted, visible} from './words.js';
 import {maxSecretsInForm} from './work_list.js';
 
 /** @typedef {import('./secret_part.js').PartState} PartState */
 /** @typedef {{part: ReturnType<typeof secretPart>, entered: import('./secret_part.js').Entries}} Change */
+
+const togetherEffect = 'Approvers confirm once, and nothing is written until every secret is approved. One rejection ends them all.';
 
 /**
  * Returns why the form can't change the secret, or false if it can.
@@ -44,10 +47,10 @@ export function severalPage() {
   const list = h('div', {'class': 'remarks', 'aria-busy': 'true', 'onchange': changed});
   const demands = h('strong');
   const justification = h('textarea', {name: 'justification', rows: 2, maxlength: 4000, autocomplete: 'off'}, first.justification);
-  const together = h('input', {type: 'checkbox', name: 'together', checked: first.isSet, onchange: changed});
-  const togetherField = h('div', {}, h('label', {class: 'choice'}, together, 'Decide together'),
-    h('p', {class: 'hint'}, 'Approvers confirm once, and nothing is written until every secret is approved. One rejection ends them all.'));
-  const sets = setSubmitter(() => isClosed);
+  const togetherHint = h('p', {class: 'hint', id: newId()});
+  const together = h('input', {'type': 'checkbox', 'name': 'together', 'checked': first.isSet, 'aria-describedby': togetherHint.id, 'onchange': changed});
+  const togetherField = h('div', {}, h('label', {class: 'choice'}, together, 'Decide together'), togetherHint);
+  const sets = setSubmitter();
   const shared = h('div', {class: 'remarks'},
     field('Reason', justification,
       h('span', {}, demands, 'Used for every request. Shown to approvers and in the audit trail. Don\'t include secrets.')),
@@ -65,20 +68,25 @@ export function severalPage() {
   const createdText = () => `You created ${counted(inState('sent').length, 'request')}${failedNames() && `, but ${failedNames()} could not be changed`}.`;
 
   /**
-   * True if the form offers to submit the secrets as a set. Asking someone else for a value normally hides the option. If it is already selected, it
-   * stays visible, and the server explains why a set doesn't allow that.
+   * Returns why the secrets can't be submitted as a set, or false if they can.
+   * @param {Change['part'][]} open
    */
-  function offersSet() {
-    const open = inState('open');
-    return open.length > 1 && inState('sent').length === 0 &&
-      open.every((part) => part.home === open[0].home && !part.mayExist() && (together.checked || !part.keys.asksOthers()));
+  function whyNoSet(open) {
+    if (inState('sent').length > 0 || open.some((part) => part.mayExist())) return 'Not available after some of the requests were sent separately.';
+    if (open.some((part) => part.home !== open[0].home)) return 'Only available for secrets in the same store and environment.';
+    // If the option is already selected, keep it, so that the secrets aren't submitted separately by surprise. The server will refuse the set.
+    return !together.checked && open.some((part) => part.keys.asksOthers()) && 'Not available if you ask someone else for a value.';
   }
 
-  const isSet = () => together.checked && offersSet();
+  const isSet = () => together.checked && !togetherField.hidden;
 
   function changed() {
     const open = inState('open');
-    togetherField.hidden = !offersSet();
+    const whyNot = whyNoSet(open);
+    togetherField.hidden = open.length < 2;
+    together.disabled = Boolean(whyNot);
+    if (whyNot) together.checked = false;
+    setText(togetherHint, whyNot || togetherEffect);
     // Clear the error once no secret is left, because the last one may have been left out after it was refused.
     if (open.length === 0) setText(fault, '');
     statusLine.className = `note ${failedNames() ? 'bad' : 'good'}`;
@@ -100,44 +108,54 @@ export function severalPage() {
       : new Error(`${before}The request for ${part.name} ${part.mayExist() ? 'may or may not have been' : 'was not'} created. ${error.message}`);
   }
 
+  /** @param {Change['part'][]} refused */
+  const refusalText = (refused) => `Fix or leave out ${refused.map((part) => part.name).join(', ')}.`;
+
   /**
-   * Returns the secrets whose change the server would refuse, and the problems with the values of the others.
+   * Shows each error at its secret, and throws if the server would refuse any. Otherwise, returns the problems with the values.
    * @param {Change[]} changes
-   * @param {number} [setSize]
+   * @param {unknown[]} errors The result of checking each change.
    */
-  async function checkEach(changes, setSize) {
-    const refused = [];
-    const problems = [];
-    for (const change of changes) {
-      const found = !isClosed && await change.part.check(change.entered, setSize).catch((error) => Promise.reject(stopAt(change.part, error)));
-      if (!found) refused.push(change.part);
-      problems.push(...found || []);
-    }
-    return {refused, problems};
+  function showChecks(changes, errors) {
+    const found = changes.map(({part, entered}, at) => {
+      try {
+        return part.showCheck(entered, errors[at]);
+      } catch (error) {
+        throw stopAt(part, error);
+      }
+    });
+    const refused = changes.filter((_, at) => !found[at]).map(({part}) => part);
+    if (refused.length > 0) throw new Error(`${inState('sent').length > 0 ? createdText() : sets.outcomeText()} ${refusalText(refused)}`);
+    return found.flatMap((problems) => problems ?? []);
   }
 
   /** @param {Change[]} changes */
   async function sendSet(changes) {
-    const made = await sets.submit(changes.map(({part, entered}) => ({name: part.name, send: (link) => part.sendAsMember(entered, link)})));
+    const bodies = changes.map(({part, entered}) => part.bodyFor(entered));
+    const showRefusal = (/** @type {unknown} */ error) => {
+      const refused = refusedMemberOf(error);
+      if (refused) showChecks([changes[refused.at]], [refused.problem]);
+      throw error;
+    };
+    const checks = await checkSet('patch', bodies.map((body) => ({...body, check_values: true}))).catch(showRefusal);
+    if (isClosed) return;
+    await confirmProblems(showChecks(changes, checks.map(({problem}) => problem)));
+    const made = await sets.submit('patch', bodies).catch(showRefusal);
     changes.forEach(({part}, at) => part.showSent(made[at]));
     if (!isClosed) await navigate(`requests/${made[0].id}`, {replace: true});
   }
 
-  const refusalText = (/** @type {Change['part'][]} */ refused) => `Fix or leave out ${refused.map((part) => part.name).join(', ')}.`;
-
-  /**
-   * Checks and sends the changes. All confirmations come before the first request, so that a set never waits half-submitted.
-   * @param {Change[]} changes
-   */
-  async function checkAndSend(changes) {
-    const asSet = isSet();
-    await sets.withdrawLeftOver();
-    const {refused, problems} = await checkEach(changes, asSet ? changes.length : undefined);
-    if (isClosed) return;
-    // One refusal stops separate requests too. They would publish the reason, which the server hasn't yet checked against the refused values.
-    if (refused.length > 0) throw new Error(`${inState('sent').length > 0 ? createdText() : 'Nothing was submitted.'} ${refusalText(refused)}`);
-    await confirmProblems(problems);
-    if (asSet) await sendSet(changes);
+  /** @param {Change[]} changes */
+  async function sendSeparately(changes) {
+    const errors = [];
+    for (const {part, entered} of changes) {
+      const error = await poster()('requests/check', {...part.bodyFor(entered), check_values: true}).then(() => undefined, (thrown) => thrown);
+      if (isClosed) return;
+      errors.push(error);
+      if (error instanceof Cancelled || isUnclear(error)) break;
+    }
+    // One refusal stops all requests. They would publish the reason, which the server hasn't yet checked against the refused values.
+    await confirmProblems(showChecks(changes, errors));
     for (const {part, entered} of changes) {
       if (!isClosed && part.state() === 'open') await part.send(entered).catch((error) => Promise.reject(stopAt(part, error)));
     }
@@ -155,12 +173,15 @@ export function severalPage() {
   }
 
   async function submit() {
-    await whileFrozen(() => Promise.all(inState('open').map((part) => part.updatePreview())));
+    const loadPreviews = isSet() ? previewSet : previewEach;
+    for (const part of parts) part.clearError();
+    await whileFrozen(() => loadPreviewsNow(inState('open').filter((part) => part.needsFreshPreview).map((part) => part.preview), loadPreviews));
     const changes = inState('open').map((part) => ({part, entered: {keys: part.keys.read(true), justification: justification.value.trim()}}));
-    await whileFrozen(() => confirmImports(changes.map(({part, entered}) => ({name: part.name, target: part.target, keys: entered.keys}))));
-    if (!await confirmEmpty(changes.flatMap(({entered}) => entered.keys))) return;
+    const secrets = changes.map(({part, entered}) => ({name: part.name, target: part.target, keys: entered.keys}));
+    await whileFrozen(() => confirmImports(secrets, loadPreviews));
+    if (!await confirmEmpty(secrets)) return;
     await confirmKeys(changes.map(({part, entered}) => ({name: part.name, text: keyDoubt(entered.keys, part.preview.latest())})));
-    await whileFrozen(() => checkAndSend(changes)).finally(changed);
+    await whileFrozen(() => (isSet() ? sendSet : sendSeparately)(changes)).finally(changed);
     if (inState('open').length > 0) throw new Error(`${createdText()} ${refusalText(inState('open'))}`);
     statusLine.focus();
   }

@@ -22,12 +22,12 @@ export function accountInput(email) {
 
 /**
  * @param {string} email
- * @param {boolean} autofocus
- * @param {{done: (password: string) => void, back: () => void}} then
+ * @param {boolean} autofocus Whether to focus the first empty field.
+ * @param {{done: (password: string) => void, back: (email: string) => void}} then
  */
 function passwordForm(email, autofocus, {done, back}) {
-  const address = h('input', {...verbatim, name: 'email', inputmode: 'email', autocomplete: 'username', value: email, autofocus});
-  const password = passwordInput();
+  const address = h('input', {...verbatim, name: 'email', inputmode: 'email', autocomplete: 'username', value: email, autofocus: autofocus && !email});
+  const password = passwordInput(autofocus && Boolean(email));
   return form({
     fields: [field('Email address', address), field('Password', password)],
     submit: 'Sign in',
@@ -35,7 +35,7 @@ function passwordForm(email, autofocus, {done, back}) {
       if (!address.value.trim()) throw new Slip(address, 'Enter your email address.');
       if (!password.value) throw new Slip(password, 'Enter your password.');
       const body = {email: address.value.trim(), password: password.value};
-      return provePassword('auth/browser-login', body, {done: () => done(body.password), back});
+      return provePassword('auth/browser-login', body, {done: () => done(body.password), back: () => back(body.email)});
     },
   });
 }
@@ -56,17 +56,18 @@ export async function signIn({before, note, findSession}) {
     const checkSession = async () => await findSession().catch(() => false) && resolve('');
     onSessionChange('signed-in', checkSession, listening.signal);
     onReturn(checkSession, listening.signal);
-    const show = () => {
+    /** @param {string} [typedEmail] Set if the user has gone back from the second factor. */
+    const show = (typedEmail) => {
       const provider = methods.identity_provider;
       // After a session has ended, don't focus any field, because the user may be in the middle of typing a secret value.
-      const passwords = passwordForm(before?.email ?? '', !before && !provider, {done: resolve, back: show});
+      const passwords = passwordForm(typedEmail ?? before?.email ?? '', Boolean(typedEmail) || !before && !provider, {done: resolve, back: show});
       showGate(before ? 'Sign in again' : 'Sign in',
         before && h('p', {}, 'Your session has ended. Sign in to continue where you left off.'),
         !before && location.pathname.includes('/requests/') && h('p', {}, 'Sign in to open the request.'),
         !before && location.pathname.includes('/secrets/') && h('p', {}, 'Sign in to open the secret\'s page.'),
         note,
         provider && form({submit: `Sign in with ${provider}`, action: () => goToProvider(methods, {inNewTab: Boolean(before)})}),
-        provider ? h('details', {open: Boolean(before?.password_login)},
+        provider ? h('details', {open: Boolean(typedEmail || before?.password_login)},
           h('summary', {}, methods.password ? 'Sign in with a password' : 'Sign in with an emergency account'), passwords) : passwords);
     };
     show();

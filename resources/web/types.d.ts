@@ -333,6 +333,11 @@ interface KnownValue {
   open_change_id?: string;
 }
 
+interface UndoPreview {
+  warnings: string[];
+  overwrite_newer?: boolean;
+}
+
 interface SecretDetails {
   id: string;
   location: SecretLocation;
@@ -344,6 +349,8 @@ interface SecretDetails {
   version?: string;
   keys: {name: string; last_set_at?: string}[];
   keys_text: string;
+  deleted_text?: string;
+  delete_request_id?: string;
   is_refreshing: boolean;
   changed_at?: string;
   changed_text?: string;
@@ -424,6 +431,8 @@ interface DraftKey extends Entered {
   isRemoved?: boolean;
   /** Who is asked to enter the value. Without an email address, it is anyone with a link. */
   ask?: {email?: string; note?: string};
+  /** The field in which the value was entered. */
+  input?: HTMLElement;
   /** Why no value could be read from a pasted line. */
   fault?: string;
 }

@@ -1,14 +1,14 @@
 // The dialogs for requesting an undo, which reverts the keys of an executed change or set, or restores a deleted secret.
-import {Problem, get, isProblem, poster} from './api.js';
+import {Problem, get, poster} from './api.js';
 import {restoreEffect, undoEffect} from './change_text.js';
-import {button, h} from './dom.js';
-import {Slip, ask, closeDialogs, field, messageOf, pinnedField} from './forms.js';
+import {button, h, setText} from './dom.js';
+import {Slip, ask, closeDialogs, faultLine, field, messageOf, pinnedField} from './forms.js';
 import {laterField} from './later_field.js';
 import {follow} from './notices.js';
 import {productionTag, secretText} from './request_text.js';
 import {navigate} from './router.js';
 import {me} from './session.js';
-import {setSubmitter} from './set_submission.js';
+import {checkSet, refusedMemberOf, setSubmitter} from './set_submission.js';
 import {isSetOpen, loadMembers, sharedPlace} from './sets.js';
 import {counted, visible} from './words.js';
 
@@ -26,7 +26,7 @@ const undoWarnings = (warnings) => warnings.filter((code) => code !== 'restores_
 async function askForUndo(request, isAgain) {
   const path = `requests/${isAgain ? request.undoes_id : request.id}/undo`;
   const corrects = isAgain && request.may_correct ? request.id : undefined;
-  /** @type {{warnings: string[], overwrite_newer?: boolean, refusal?: string}} */
+  /** @type {UndoPreview & {refusal?: string}} */
   const {warnings, overwrite_newer: overwrites, refusal} = await get(path).catch((error) => ({warnings: [], refusal: messageOf(error)}));
   if (refusal) {
     await ask({title: 'Cannot undo right now', submit: 'OK', fields: [h('p', {}, refusal)]});
@@ -69,62 +69,101 @@ export const undoOnly = (change) => askForUndo(change, false);
 /** @param {AccessRequest} earlier An undo. */
 export const undoAgain = (earlier) => askForUndo(earlier, true);
 
+/**
+ * Requests an undo of a secret's deletion. The user may do that even if they can't see the request that deleted it.
+ * @param {SecretDetails} secret
+ */
+export const undoDeletion = ({delete_request_id: id, secret_name: name, environment_type: type}) =>
+  undoOnly(/** @type {AccessRequest} */ ({id, deletes_secret: true, secret_name: name, target_scope: {environment_type: type}}));
+
 /** @param {SetMember[]} members */
-export const canUndoSet = (members) => members.filter((each) => each.may_undo).length > 1 && !isSetOpen(members[0].set);
+export const canUndoSet = (members) => members.some((each) => each.may_undo) && !isSetOpen(members[0].set);
 
 /**
- * Returns the warnings for undoing a member, or the reason why it must be left out.
+ * Returns why a member has nothing to undo, or a falsy value if it may have.
  * @param {SetMember} member
- * @returns {Promise<{member: SetMember, warnings: string[], overwrite_newer?: boolean, refusal?: string}>}
  */
-async function previewUndo(member) {
-  const refuse = (/** @type {string} */ refusal) => ({member, warnings: [], refusal});
-  if (member.outcome === 'unknown') return refuse('It may have been written. Check it in the store.');
-  if (member.status !== 'executed') return refuse('It was not written.');
-  if (member.undo) return refuse('It has already been undone.');
-  return get(`requests/${member.id}/undo`).then((preview) => ({...preview, member}),
-    (error) => isProblem(error, 'wrong_state', 'missing_permission', 'forbidden') ? refuse(messageOf(error)) : Promise.reject(error));
+function whyNothingToUndo(member) {
+  if (member.outcome === 'unknown') return 'It may have been written. Check it in the store.';
+  return member.status !== 'executed' ? 'It was not written.' : member.undo && 'It has already been undone.';
 }
 
 /**
- * Requests an undo of every member that can be undone, as a new set.
+ * Returns the warnings for undoing each member, or the reason why it must be left out.
+ * @param {SetMember[]} members
+ * @returns {Promise<(UndoPreview & {member: SetMember, refusal?: string})[]>}
+ */
+async function previewUndos(members) {
+  const written = members.filter((each) => !whyNothingToUndo(each));
+  const checks = written.length > 0 ? await checkSet('undo', written.map(({id}) => ({undoes_id: id}))) : [];
+  return members.map((member) => {
+    // A problem alongside a preview doesn't rule out the undo. It can be about the reason, which hasn't been entered yet.
+    const {undo_preview: preview, problem} = checks[written.indexOf(member)] ?? {};
+    return preview ? {...preview, member} : {member, warnings: [], refusal: whyNothingToUndo(member) || messageOf(problem)};
+  });
+}
+
+/**
+ * Requests an undo of every member that can be undone, as a new set if there are several.
  * @param {SetMember[]} members
  * @param {AccessRequest} [chosen] The member that the user started from. The dialog offers to undo only that one instead.
  */
 export async function undoSet(members, chosen) {
-  const previews = await Promise.all(members.map(previewUndo));
+  const previews = await previewUndos(members);
   const undoable = previews.filter(({refusal}) => !refusal).sort((one, other) => other.warnings.length - one.warnings.length);
   const hidden = members[0].set.size - members.length;
   const leftOut = [...previews.filter(({refusal}) => refusal).map(({member, refusal}) => `Can't undo ${secretText(member)}: ${refusal}`),
     ...hidden > 0 ? [`Can't undo ${counted(hidden, 'more secret')} that you don't have permission to view.`] : []]
     .map((text) => h('p', {class: 'remark warning'}, text));
-  const alternative = chosen && h('p', {}, button(`Undo only ${secretText(chosen)}…`, () => {
-    if (alternative?.closest('.busy')) return;
+  const isOnlyChoice = undoable.length === 1 && undoable[0].member.id === chosen?.id;
+  const alternative = chosen && !isOnlyChoice && h('p', {}, button(`Undo only ${secretText(chosen)}…`, () => {
+    if (document.querySelector('dialog .busy')) return;
     closeDialogs();
     undoOnly(chosen);
   }, {class: 'quiet'}));
-  if (undoable.length < 2) {
+  if (undoable.length === 0) {
     await ask({title: 'Cannot undo this set right now', submit: 'OK', cancel: '', fields: [...leftOut, alternative]});
     return false;
   }
   const justification = h('textarea', {name: 'justification', rows: 2, maxlength: 4000});
-  const submitter = setSubmitter(() => !justification.isConnected);
-  const undos = undoable.map(({member, overwrite_newer: overwrites}) => {
-    const post = poster();
-    return {name: secretText(member), send: (/** @type {object} */ link) =>
-      post(`requests/${member.id}/undo`, {requester_id: me().id, justification: justification.value.trim(), overwrite_newer: overwrites, ...link})};
-  });
+  const faults = undoable.map(faultLine);
+  const sets = setSubmitter();
+  const post = poster();
+
+  /** @returns {Promise<AccessRequest[]>} */
+  async function send() {
+    const bodies = undoable.map(({overwrite_newer: overwrites}) =>
+      ({requester_id: me().id, justification: justification.value.trim(), overwrite_newer: overwrites}));
+    if (undoable.length === 1) return [await post(`requests/${undoable[0].member.id}/undo`, bodies[0])];
+    return sets.submit('undo', bodies.map((body, at) => ({...body, undoes_id: undoable[at].member.id})));
+  }
+
+  /**
+   * Rethrows an error, and shows it at the field or secret that the server refused.
+   * @param {unknown} error
+   * @returns {never}
+   */
+  function explain(error) {
+    const refused = refusedMemberOf(error);
+    const problem = refused?.problem ?? error;
+    if (problem instanceof Problem && problem.names('/justification')) throw new Slip(justification, problem.message);
+    if (!refused) throw error;
+    setText(faults[refused.at], refused.problem.message);
+    throw new Error(`${sets.outcomeText()} The undo of ${secretText(undoable[refused.at].member)} was refused.`);
+  }
+
   const fields = [h('p', {}, `${counted(undoable.length, 'secret')} in `, h('strong', {}, await sharedPlace(members[0])), ' ', productionTag(members[0])),
     h('p', {class: 'note plain'}, 'Undoing reverts the keys to their previous values and removes any keys that the set added. No one sees the values. ' +
-      'This creates a new set, which needs the same approvals as any other change to these secrets.'), ...leftOut,
-    h('ul', {class: 'alike'}, ...undoable.map(({member, warnings}) => h('li', {},
+      (undoable.length > 1 ? 'This creates a new set, which needs the same approvals as any other change to these secrets.'
+        : 'This needs the same approvals as any other change to this secret.')), ...leftOut,
+    h('ul', {class: 'alike'}, ...undoable.map(({member, warnings}, at) => h('li', {},
       h('p', {class: 'choice'}, h('span', {}, h('strong', {}, secretText(member)), ' ', h('code', {}, member.target_keys.map(visible).join(', ')))),
-      h('div', {}, ...undoWarnings(warnings))))),
+      h('div', {}, ...undoWarnings(warnings), faults[at])))),
     alternative, pinnedField('Reason', justification, reasonHint)];
   let madeId = '';
   await ask({title: 'Undo this set?', submit: `Request undo of ${counted(undoable.length, 'secret')}`, fields, async action() {
-    await submitter.withdrawLeftOver();
-    const made = await submitter.submit(undos);
+    for (const fault of faults) setText(fault, '');
+    const made = await send().catch(explain);
     for (const each of made) follow(each);
     madeId = made[made.length - 1].id;
   }});

@@ -1,10 +1,10 @@
 // The server's checks for common mistakes in values: the findings that approvers see, and the confirmation shown to whoever enters a value.
 import {isProblem, keyAt} from './api.js';
 import {h} from './dom.js';
-import {Cancelled, ask} from './forms.js';
+import {Cancelled, Slip, ask} from './forms.js';
 import {valueKey, visible} from './words.js';
 
-/** @typedef {{label: string, text: string}} ValueProblem */
+/** @typedef {{label: string, text: string, input?: HTMLElement}} ValueProblem */
 
 /**
  * @param {AccessRequest} request
@@ -46,15 +46,15 @@ export function problemsIn(error, keys, secret) {
   if (!isValueRefusal(error)) throw error;
   return error.errors.flatMap(({pointer, detail}) => {
     const key = keyAt(pointer) ?? keys[0].key;
-    const isConfirmed = keys.some((each) => each.key === key && each.value === '');
+    const sent = keys.find((each) => each.key === key);
     // Don't label a plain value with its key, which the user never typed.
     const isPlain = keys.length === 1 && key === valueKey;
-    return isConfirmed ? [] : [{label: [secret, !isPlain && visible(key)].filter(Boolean).join(' ') || 'Value', text: detail}];
+    return sent?.value === '' ? [] : [{label: [secret, !isPlain && visible(key)].filter(Boolean).join(' ') || 'Value', text: detail, input: sent?.input}];
   });
 }
 
 /**
- * Shows the problems, and throws Cancelled unless the user wants to send the values anyway.
+ * Shows the problems. Unless the user wants to send the values anyway, marks their fields and throws an error for the first.
  * @param {ValueProblem[]} problems
  */
 export async function confirmProblems(problems) {
@@ -63,7 +63,10 @@ export async function confirmProblems(problems) {
   const fields = [h('ul', {class: 'remarks'}, ...problems.map(({label, text}) => h('li', {class: 'remark warning'}, h('code', {}, label), ': ', text))),
     h('p', {}, `If you continue, approvers will see ${problems.length === 1 ? 'this result' : 'these results'}, but not the ${isOne ? 'value' : 'values'}.`)];
   const title = isOne ? 'This value may be wrong' : 'These values may be wrong';
-  if (!await ask({title, fields, submit: 'Send anyway', cancel: 'Go back'})) throw new Cancelled();
+  if (await ask({title, fields, submit: 'Send anyway', cancel: 'Go back'})) return;
+  for (const {input} of problems) input?.setAttribute('aria-invalid', 'true');
+  const [{label, text, input}] = problems;
+  throw input ? new Slip(input, `${label}: ${text}`) : new Cancelled();
 }
 
 /**

@@ -4,6 +4,9 @@ import {button, h, setText} from './dom.js';
 import {field, verbatim} from './forms.js';
 import {fileButton, refuseEmpty} from './value_files.js';
 
+/** The field grows with its value, up to this many lines. */
+const maxRows = 4;
+
 /** Returns a masked textarea. A password field would drop a certificate's line breaks, and browsers would offer to save its value. */
 export function hiddenText(rows = 1) {
   return h('textarea', {...verbatim, name: 'value', class: 'secret masked', rows, wrap: 'off', translate: 'no'});
@@ -20,9 +23,11 @@ function hintFor(value) {
 }
 
 /** @param {{value?: string, fault?: string, rows?: number, maxKiB?: number, mayBeEmpty?: boolean}} first */
-export function valueField({value = '', fault, rows, maxKiB, mayBeEmpty}) {
+export function valueField({value = '', fault, rows = 1, maxKiB, mayBeEmpty}) {
   const input = hiddenText(rows);
   input.value = value;
+  const fitLines = () => input.rows = Math.max(rows, Math.min(input.value.split('\n').length, maxRows));
+  fitLines();
   /** @type {Entered} Kept separately, because the field turns \r into \n, and an untouched value must keep its \r. */
   let entered = {value};
   const hint = h('span', {class: fault && 'fault', role: 'status'}, fault ?? hintFor(value));
@@ -40,6 +45,7 @@ export function valueField({value = '', fault, rows, maxKiB, mayBeEmpty}) {
    */
   function hold(next, text, style = '') {
     entered = next;
+    fitLines();
     toggle.hidden = next.base64 !== undefined;
     hint.className = style;
     setText(hint, text);

@@ -23,15 +23,16 @@ export function workList(actions) {
   const mayChange = holds('secret.request') && holds('secret.list');
   /** @type {Task[]} */
   let tasks = [];
-  /** @type {Set<string>} */
-  const ticked = new Set();
+  /** @type {Map<string, Task>} The selection, including rows that a search or filter now hides. */
+  const ticked = new Map();
   const all = h('input', {type: 'checkbox'});
   const selectAll = h('label', {class: 'choice', hidden: true}, all, 'Select all with no pending change');
   const list = h('ul', {class: 'rows secrets work'});
   const sections = h('div', {class: 'groups'});
   const lists = h('div', {}, sections, list);
   const untouched = () => tasks.filter((task) => !task.changeWaits);
-  const chosen = () => tasks.filter(({id}) => ticked.has(id));
+  const chosenElsewhere = () => [...ticked.values()].filter(({id}) => !tasks.some((task) => task.id === id));
+  const chosen = () => [...chosenElsewhere(), ...tasks.filter(({id}) => ticked.has(id))];
   const chosenSecrets = () => [...new Set(chosen().map((task) => task.secretId))];
 
   function openForm() {
@@ -46,20 +47,30 @@ export function workList(actions) {
     all.checked = untouched().every(({id}) => ticked.has(id));
     const count = chosenSecrets().length;
     const which = count > maxSecretsInForm ? `the first ${maxSecretsInForm} secrets` : counted(count, 'secret');
-    update(actions, count > 0 && button(`Change ${which}…`, openForm, {'class': 'primary', 'data-key': 'change'}));
+    const hidden = chosenElsewhere().length;
+    update(actions, hidden > 0 && h('p', {class: 'hint'}, `${counted(hidden, 'selected secret')} not shown`),
+      hidden > 0 && button('Clear selection', clear), count > 0 && button(`Change ${which}…`, openForm, {'class': 'primary', 'data-key': 'change'}));
   }
 
-  /**
-   * @param {string[]} ids
-   * @param {boolean} isOn
-   */
-  function setTicks(ids, isOn) {
-    for (const id of ids) ticked[isOn ? 'add' : 'delete'](id);
+  function clear() {
+    ticked.clear();
     drawTicks();
   }
 
-  all.addEventListener('change', () => setTicks(untouched().map(({id}) => id), all.checked));
-  lists.addEventListener('change', ({target}) => target instanceof HTMLInputElement && setTicks([target.value], target.checked));
+  /**
+   * @param {Task[]} some
+   * @param {boolean} isOn
+   */
+  function setTicks(some, isOn) {
+    for (const task of some) {
+      if (isOn) ticked.set(task.id, task);
+      else ticked.delete(task.id);
+    }
+    drawTicks();
+  }
+
+  all.addEventListener('change', () => setTicks(untouched(), all.checked));
+  lists.addEventListener('change', ({target}) => target instanceof HTMLInputElement && setTicks(tasks.filter(({id}) => id === target.value), target.checked));
 
   /** @param {Task} task */
   const tickFor = ({id, name}) => h('label', {class: 'choice'}, h('input', {'type': 'checkbox', 'value': id, 'data-key': `tick ${id}`}),
@@ -67,8 +78,9 @@ export function workList(actions) {
 
   return {
     element: h('div', {class: 'work-list'}, selectAll, lists),
+    clear,
     /**
-     * @param {Task[]} now The rows to show. Rows that aren't shown are never included in the change, even if they were selected.
+     * @param {Task[]} now The rows to show. Others stay selected.
      * @param {(rows: HTMLElement[]) => HTMLElement[]} [group] Arranges the rows in sections, instead of one list.
      */
     show(now, group) {

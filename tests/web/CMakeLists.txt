@@ -10,6 +10,8 @@ sb_add_test(tst_web_sets SOURCES played_store.cpp set_fixture.cpp visitor.cpp we
     LIBS sb_test_broker LABELS long)
 sb_add_test(tst_web_set_forms SOURCES played_store.cpp set_fixture.cpp visitor.cpp web_fixture.cpp ../architecture/source_tree.cpp
     LIBS sb_test_broker LABELS long)
+sb_add_test(tst_web_forms SOURCES set_fixture.cpp visitor.cpp web_fixture.cpp ../architecture/source_tree.cpp
+    LIBS sb_test_broker LABELS long)
 sb_add_test(tst_web_newer_values SOURCES set_fixture.cpp visitor.cpp web_fixture.cpp ../architecture/source_tree.cpp
     LIBS sb_test_broker LABELS long)
 sb_add_test(tst_web_checks SOURCES played_store.cpp visitor.cpp web_fixture.cpp ../architecture/source_tree.cpp
@@ -31,9 +33,10 @@ if(NOT SB_SANITIZE)
     add_test(NAME test_web_sets_accessibility COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/with_axe.sh ${SB_TESTS_DIR}/tst_web_sets)
     add_test(NAME test_web_set_forms_accessibility COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/with_axe.sh ${SB_TESTS_DIR}/tst_web_set_forms)
     add_test(NAME test_web_checks_accessibility COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/with_axe.sh ${SB_TESTS_DIR}/tst_web_checks)
+    add_test(NAME test_web_forms_accessibility COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/with_axe.sh ${SB_TESTS_DIR}/tst_web_forms)
     get_test_property(tst_web_pages ENVIRONMENT environment)
     set_tests_properties(test_web_accessibility test_web_inbox_accessibility test_web_secrets_accessibility
         test_web_approval_accessibility test_web_invitation_accessibility test_web_sets_accessibility test_web_checks_accessibility
-        test_web_set_forms_accessibility
+        test_web_set_forms_accessibility test_web_forms_accessibility
         PROPERTIES LABELS all-only TIMEOUT 1800 SKIP_RETURN_CODE 77 ENVIRONMENT "${environment}")
 endif()

@@ -674,6 +674,11 @@ void TestWebPages::newcomerSetsUpPasswordAndSecondFactor()
         person.open(server);
         enterPassword(u"nina"_s, own);
         person.see(u"Use your second factor"_s);
+        person.press(u"Back"_s);
+        person.expect(u"document.activeElement.name === 'password'"_s);
+        person.type({}, own);
+        person.press(u"Sign in"_s);
+        person.see(u"Use your second factor"_s);
         if (withKey)
             person.checkLayout(u"code"_s);
         else

@@ -365,6 +365,18 @@ private Q_SLOTS:
         QTRY_COMPARE(broker().statusOf(id), u"executed"_s);
         QVERIFY(m_fixture->secret(ref).isEmpty());
 
+        // This colleague may undo the deletion, but can't see its request.
+        broker().addUser(u"pia"_s, {u"developer"_s});
+        visit(u"pia"_s, u"/secrets/"_s + secret).see(u"Deleted by Sven Okafor"_s);
+        person.miss(u"sbctl request undo"_s);
+        person.checkLayout(u"deleted-secret"_s);
+        person.press(u"Undo deletion…"_s);
+        person.type(u"Reason"_s, u"in use"_s);
+        person.press(u"Request undo"_s);
+        person.see(u"Withdraw…"_s);
+        m_fixture->post(broker().value("SELECT id FROM access_requests WHERE restores_secret"),
+                        u"cancel"_s, u"pia"_s);
+
         visit(u"developer"_s, u"/requests/"_s + id).see(u"Undo…"_s);
         person.miss(u"Request again"_s);
         person.press(u"Undo…"_s);
@@ -372,14 +384,14 @@ private Q_SLOTS:
         person.type(u"Reason"_s, u"still needed"_s);
         person.press(u"Request undo"_s);
         person.see(u"Show original deletion"_s);
-        broker().approve(
-            broker().value("SELECT id FROM access_requests WHERE undoes_id IS NOT NULL"));
+        const QString undo = broker().value(
+            "SELECT id FROM access_requests WHERE restores_secret AND status = 'pending'");
+        broker().approve(undo);
         QTRY_VERIFY(m_fixture->secret(ref).contains(u"PASSWORD"_s));
 
         // As if a colleague had requested the delete.
         broker().sql("UPDATE access_requests SET requester_id = (SELECT id FROM users WHERE email "
                      "LIKE 'admin@%') WHERE deletes_secret");
-        const QString undo = broker().value("SELECT id FROM access_requests WHERE restores_secret");
         visit(u"developer"_s, u"/requests/"_s + undo).see(u"still needed"_s);
         person.miss(u"Show original deletion"_s);
     }

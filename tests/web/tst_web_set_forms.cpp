@@ -2,10 +2,23 @@
 #include "tests/web/played_store.h"
 #include "tests/web/set_fixture.h"
 
+#include <ranges>
+
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 using namespace sb;
+
+namespace {
+
+/// Waits for this many value fields, and gives each its own value.
+const QString typeValues =
+    uR"(all('[name=value]').length === %1 && all('[name=value]').map((input, at) => {
+    input.value = `own-${at}`;
+    return input.dispatchEvent(new Event('input', {bubbles: true}));
+}))"_s;
+
+} // namespace
 
 class TestWebSetForms : public QObject, test::SetFixture
 {
@@ -20,12 +33,30 @@ class TestWebSetForms : public QObject, test::SetFixture
                 broker().value("SELECT id FROM secrets WHERE secret_ref = '" + ref.toUtf8() + "'"));
         test::Visitor &person = visit(link, u"developer"_s);
         person.type(u"Reason"_s, reason);
-        person.expect(
-            uR"(all('[name=value]').length === %1 && all('[name=value]').map((input, at) => {
-            input.value = `own-${at}`;
-            return input.dispatchEvent(new Event('input', {bubbles: true}));
-        }))"_s.arg(refs.size()));
+        person.expect(typeValues.arg(refs.size()));
         return person;
+    }
+
+    /// Submits a set that changes every secret in the store, and has it written.
+    QStringList writeSet(test::PlayedStore &store)
+    {
+        std::map<QString, QJsonObject> changes;
+        for (const QString &ref : store.secrets | std::views::keys)
+            changes[ref] = oneValue;
+        const QStringList ids = store.submitSet(u"developer"_s, changes);
+        for (const QString &id : ids)
+            broker().approve(id);
+        store.work();
+        return ids;
+    }
+
+    /// Has the change undone by itself.
+    void undo(test::PlayedStore &store, const QString &id)
+    {
+        m_fixture->post(id, u"undo"_s, u"developer"_s, {{u"justification"_s, u"j"_s}});
+        broker().approve(broker().value("SELECT id FROM access_requests WHERE undoes_id = '" +
+                                        id.toUtf8() + "'"));
+        store.work();
     }
 
 private Q_SLOTS:
@@ -45,6 +76,9 @@ private Q_SLOTS:
         person.select(u"Value source"_s, u"Ask"_s);
         person.press(u"Create a set of 3"_s);
         person.see(u"Nothing was submitted. Fix or leave out shop/prod/form-3."_s);
+        person.expect(
+            u"all('.part [role=alert]').map((each) => Number(each.innerText !== '')).join('') === '001'"_s);
+        person.checkLayout(u"set-form-refused"_s);
         person.select(u"Value source"_s, u"Enter"_s);
         person.type(u"Value"_s, u"changeme"_s);
         person.checkLayout(u"set-form"_s);
@@ -54,17 +88,23 @@ private Q_SLOTS:
         person.press(u"Send anyway"_s);
         person.see(u"Sven Okafor wants to change 3 secrets in shop/prod."_s);
         QCOMPARE(broker().count(made + " AND set_size = 3"), 3);
+        person.expect(u"String(posts) === 'check,check,request-sets'"_s);
     }
 
-    void secretsThatAreNotDueCanBeSelectedForASet()
+    void secretsStaySelectedAcrossSearches()
     {
         const QStringList refs = addSecrets(u"shop/prod/picked-"_s, 3);
         test::Visitor &person = visit(u"/secrets"_s, u"developer"_s);
         person.press(u"Select "_s + refs[0]);
         person.see(u"Change 1 secret…"_s);
-        person.type(u"Search by name or key"_s, u"picked"_s);
-        person.expect(u"all('.row').length === 3"_s);
-        person.press(u"Select "_s + refs[2]);
+        person.type(u"Search by name or key"_s, u"picked-2"_s);
+        person.see(u"1 selected secret not shown"_s);
+        person.press(u"Clear selection"_s);
+        person.miss(u"Change 1 secret…"_s);
+        for (const int at : {0, 2}) {
+            person.type(u"Search by name or key"_s, refs[at]);
+            person.press(u"Select "_s + refs[at]);
+        }
         person.checkLayout(u"set-selection"_s);
         person.press(u"Change 2 secrets…"_s);
         person.press(u"Decide together"_s);
@@ -72,25 +112,97 @@ private Q_SLOTS:
         person.expect(u"all('.part h2').map((each) => each.innerText.at(-1)).join() === '1,3'"_s);
     }
 
-    void formWithdrawsTheSetIfASubmissionFails()
+    void lostResponseIsReportedAndRetryCreatesNoSecondSet()
     {
-        const QStringList refs = addSecrets(u"shop/prod/dropped-"_s, 3);
-        test::Visitor &person = fillForm(refs, u"OPS-851"_s);
-        const QByteArray made = "access_requests WHERE justification = 'OPS-851' AND status = ";
-        person.browser.evaluate(uR"(window.intercept = (verb, body) =>
-            verb === 'requests' && body.includes('dropped-3') || verb === 'cancel' && !window.mayCancel ? new Response('', {status: 502}) : undefined)"_s);
+        test::Visitor &person = fillForm(addSecrets(u"shop/prod/lost-"_s, 3), u"OPS-851"_s);
+        const QByteArray made = "access_requests WHERE justification = 'OPS-851'";
+        person.browser.evaluate(uR"(
+            const real = fetch;
+            window.fetch = async (url, options) => {
+                const reply = await real(url, options);
+                return url.href.endsWith('/request-sets') && !window.isOnline ? Promise.reject(new TypeError()) : reply;
+            };)"_s);
         person.press(u"Decide together"_s);
         person.press(u"Create a set of 3"_s);
-        person.see(u"it could not be withdrawn"_s);
-        QCOMPARE(broker().count(made + "'pending'"), 2);
-        person.expect(u"window.mayCancel = true"_s);
+        person.see(u"The set may or may not have been submitted."_s);
+        QCOMPARE(broker().count(made), 3);
+        person.select(u"Value source"_s, u"Ask"_s);
         person.press(u"Create a set of 3"_s);
-        person.see(u"The set was withdrawn, so nothing will be written."_s);
-        QCOMPARE(broker().count(made + "'cancelled'"), 4);
-        person.expect(u"delete window.intercept"_s);
+        person.see(u"Your earlier attempt may have created the set."_s);
+        person.select(u"Value source"_s, u"Enter"_s);
+        person.expect(u"window.isOnline = true"_s);
         person.press(u"Create a set of 3"_s);
         person.see(u"wants to change 3 secrets"_s);
-        QCOMPARE(broker().count(made + "'pending'"), 3);
+        QCOMPARE(broker().count(made), 3);
+    }
+
+    void refusalAfterTheCheckIsShownAtItsMember()
+    {
+        test::Visitor &person = fillForm(addSecrets(u"shop/prod/late-"_s, 3), u"OPS-853"_s);
+        person.browser.evaluate(uR"(window.intercept = (verb) =>
+            verb === 'check' ? Response.json({members: [{}, {}, {}]}) : undefined)"_s);
+        person.press(u"Decide together"_s);
+        person.select(u"Value source"_s, u"Ask"_s);
+        person.press(u"Create a set of 3"_s);
+        person.see(u"Nothing was submitted. Fix or leave out shop/prod/late-3."_s);
+        person.expect(u"all('.part [role=alert]')[2].innerText"_s);
+        person.select(u"Value source"_s, u"Enter"_s);
+        person.type(u"Value"_s, u"tulip-4711"_s);
+        person.type(u"Reason"_s, u"OPS-853: tulip-4711"_s);
+        person.press(u"Create a set of 3"_s);
+        person.expect(u"document.activeElement.name === 'justification'"_s);
+        QCOMPARE(broker().count("access_requests WHERE justification LIKE 'OPS-853%'"), 0);
+    }
+
+    void importedValuesOfASetAreCheckedTogether()
+    {
+        test::Visitor &person = fillForm(addSecrets(u"shop/prod/pasted-"_s, 2), u"OPS-854"_s);
+        QString lines;
+        for (int number = 0; number < 21; ++number)
+            lines += u"SETTING_%1=\n"_s.arg(number);
+        person.press(u"Paste .env…"_s);
+        person.type(u"Lines"_s, lines + u"Z_PASS=changeme"_s);
+        person.press(u"Add keys"_s);
+        person.press(u"Decide together"_s);
+        person.press(u"Create a set of 2"_s);
+        person.press(u"Write empty values"_s);
+        person.see(u"shop/prod/pasted-2 Z_PASS: looks like a placeholder"_s);
+        person.press(u"Go back"_s);
+        person.expect(
+            u"document.activeElement.value === 'changeme' && String(posts) === 'check,check'"_s);
+    }
+
+    void plainValuesOfParametersFormASet()
+    {
+        const test::PlayedStore::Secret plain{.keys = {u"value"_s}, .form = u"text"_s};
+        test::PlayedStore store(broker(), u"ssm"_s, {{u"/ssm/a"_s, plain}, {u"/ssm/b"_s, plain}},
+                                u"aws-params"_s);
+        test::Visitor &person = visit(
+            u"/new?secret=%1&secret=%2"_s.arg(store.idOf(u"/ssm/a"_s), store.idOf(u"/ssm/b"_s)),
+            u"developer"_s);
+        person.type(u"Reason"_s, u"OPS-855"_s);
+        person.expect(typeValues.arg(2));
+        // `press` would wait for the keys, but the agent only reports them during the submission.
+        person.expect(u"(all('[name=together]')[0].click(), true)"_s);
+        person.expect(u"!front.querySelector('form').requestSubmit()"_s);
+        person.expect(u"posts.includes('check')"_s);
+        store.work();
+        person.see(u"wants to change 2 secrets"_s);
+        person.expect(u"/^(check,){2,}request-sets$/.test(posts)"_s);
+        QCOMPARE(broker().count("access_requests WHERE justification = 'OPS-855' AND set_size = 2"),
+                 2);
+    }
+
+    void questionAboutEmptyValuesNamesTheSecrets()
+    {
+        test::Visitor &person = fillForm(addSecrets(u"shop/prod/empty-"_s, 3), u"OPS-856"_s);
+        person.expect(uR"(all('[name=value]').slice(1).map((input) => {
+            input.value = '';
+            return input.dispatchEvent(new Event('input', {bubbles: true}));
+        }))"_s);
+        person.press(u"Create 3 requests"_s);
+        person.see(u"“PASSWORD” in shop/prod/empty-2\n“PASSWORD” in shop/prod/empty-3"_s);
+        person.checkLayout(u"several-empty"_s);
     }
 
     void reasonWithAnyValueStopsEveryRequest()
@@ -110,14 +222,20 @@ private Q_SLOTS:
         QCOMPARE(broker().count("access_requests WHERE justification LIKE '%tulip-4711'"), 0);
     }
 
-    void formOffersNoSetAcrossEnvironments()
+    void formExplainsWhyItOffersNoSet()
     {
         test::Visitor &person = fillForm(
             {u"shop/staging/db"_s, u"shop/staging/mailer"_s, u"shop/prod/db"_s}, u"OPS-852"_s);
-        person.expect(u"all('[name=together]').length === 0"_s);
+        person.see(u"Only available for secrets in the same store and environment."_s);
+        person.expect(u"all('[name=together]')[0].disabled"_s);
+        person.checkLayout(u"several-no-set"_s);
         person.press(u"Leave out shop/prod/db"_s);
         person.press(u"Leave out"_s);
-        person.see(u"Decide together"_s);
+        person.select(u"Value source"_s, u"Ask"_s);
+        person.see(u"Not available if you ask someone else for a value."_s);
+        person.select(u"Value source"_s, u"Enter"_s);
+        person.press(u"Decide together"_s);
+        person.see(u"Create a set of 2"_s);
     }
 
     void rejectedSetIsRequestedAgainAsASet()
@@ -147,12 +265,7 @@ private Q_SLOTS:
         const test::PlayedStore::Secret secret{{u"PASSWORD"_s}};
         test::PlayedStore store(broker(), u"pay"_s,
                                 {{u"pay/a"_s, secret}, {u"pay/b"_s, secret}, {u"pay/c"_s, secret}});
-        const QStringList ids = store.submitSet(
-            u"developer"_s,
-            {{u"pay/a"_s, oneValue}, {u"pay/b"_s, oneValue}, {u"pay/c"_s, oneValue}});
-        for (const QString &id : ids)
-            broker().approve(id);
-        store.work();
+        const QStringList ids = writeSet(store);
         test::Visitor &person = visit(u"/requests/"_s + ids[0], u"developer"_s);
         person.see(u"Undo only pay:pay/a…"_s);
         person.checkLayout(u"set-written"_s);
@@ -182,6 +295,43 @@ private Q_SLOTS:
         QCOMPARE(broker().count("access_requests WHERE justification = 'OPS-861' AND set_size = 2 "
                                 "AND status = 'pending' AND undoes_id IS NOT NULL"),
                  2);
+    }
+
+    void setWithOneUndoableMemberCanBeUndone()
+    {
+        const test::PlayedStore::Secret secret{{u"PASSWORD"_s}};
+        test::PlayedStore store(broker(), u"last"_s,
+                                {{u"last/a"_s, secret}, {u"last/b"_s, secret}});
+        const QStringList ids = writeSet(store);
+        undo(store, ids[0]);
+        test::Visitor &person = visit(u"/requests/"_s + ids[0], u"developer"_s);
+        person.press(u"Undo set…"_s);
+        person.see(u"Can't undo last:last/a: It has already been undone."_s);
+        person.type(u"Reason"_s, u"OPS-862"_s);
+        person.checkLayout(u"set-undo-one"_s);
+        person.press(u"Request undo of 1 secret"_s);
+        person.see(u"Withdraw…"_s);
+        QCOMPARE(
+            broker().value("SELECT undoes_id FROM access_requests WHERE justification = 'OPS-862'"),
+            ids[1]);
+    }
+
+    void refusedUndoIsShownAtItsSecret()
+    {
+        const test::PlayedStore::Secret secret{{u"PASSWORD"_s}};
+        test::PlayedStore store(broker(), u"race"_s,
+                                {{u"race/a"_s, secret}, {u"race/b"_s, secret}});
+        const QStringList ids = writeSet(store);
+        test::Visitor &person = visit(u"/requests/"_s + ids[0], u"developer"_s);
+        person.press(u"Undo set…"_s);
+        person.type(u"Reason"_s, u"OPS-863"_s);
+        undo(store, ids[1]);
+        person.press(u"Request undo of 2 secrets"_s);
+        person.see(u"Nothing was submitted. The undo of race:race/b was refused."_s);
+        person.expect(u"all('li [role=alert]')[1].innerText.includes('undone')"_s);
+        person.checkLayout(u"set-undo-refused"_s);
+        person.expect(u"String(posts) === 'check,request-sets'"_s);
+        QCOMPARE(broker().count("access_requests WHERE justification = 'OPS-863'"), 0);
     }
 };
 
