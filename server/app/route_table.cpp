@@ -81,6 +81,7 @@ void addRequestRoutes(handlers::Routes &routes, const ServiceSet &set)
     addDatabaseUserRoutes(routes, set.unitOfWork, set.requestQuery, pagesUrl);
     addCommentRoutes(routes, set.comments);
     addOverviewRoutes(routes, set.overviewQuery);
+    addConfirmationRoutes(routes, set.decisions, pagesUrl);
     addEmergencyRoutes(routes, set.emergency, set.requestQuery, pagesUrl);
     addReminderRoutes(routes, set.unitOfWork, set.requestQuery, pagesUrl);
     addRevealRoutes(routes, set.reveal);

@@ -72,6 +72,7 @@
 #include "server/policies/workflow_admin.h"
 #include "server/projects/environment_admin.h"
 #include "server/projects/project_admin.h"
+#include "server/requests/confirm/decision_service.h"
 #include "server/requests/decide/request_comments.h"
 #include "server/requests/decide/request_decision.h"
 #include "server/requests/decide/request_emergency.h"
@@ -219,6 +220,7 @@ struct ServiceSet
     services::PolicySimulation policySimulation{unitOfWork, submission};
     services::RequestDecision decision{unitOfWork, requestQuery};
     services::RequestEmergency emergency{unitOfWork, requestQuery};
+    services::DecisionService decisions{unitOfWork, requestQuery, decision, emergency};
     services::RequestExplainer explainer{unitOfWork, requestQuery};
     services::RequestTimeline timeline{unitOfWork};
     services::RequestComments comments;

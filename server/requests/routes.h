@@ -3,6 +3,7 @@
 #include <QString>
 
 namespace sb::services {
+class DecisionService;
 class OverviewQuery;
 class PolicySimulation;
 class RequestComments;
@@ -41,6 +42,8 @@ void addSimulationRoutes(Routes &routes, const services::PolicySimulation &simul
 void addOverviewRoutes(Routes &routes, const services::OverviewQuery &query);
 void addDecisionRoutes(Routes &routes, const services::RequestDecision &decisions,
                        const services::RequestQuery &query, const QString &pagesUrl);
+void addConfirmationRoutes(Routes &routes, const services::DecisionService &decisions,
+                           const QString &pagesUrl);
 void addEmergencyRoutes(Routes &routes, const services::RequestEmergency &emergency,
                         const services::RequestQuery &query, const QString &pagesUrl);
 void addReminderRoutes(Routes &routes, const services::UnitOfWork &unitOfWork,

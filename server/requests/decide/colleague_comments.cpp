@@ -6,6 +6,7 @@
 #include "server/requests/sets/stored_set.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace sb::services {
 
@@ -55,15 +56,24 @@ std::vector<api::AccessRequest> visibleMembersToCheck(storage::Transaction &tx,
 void addColleagueComments(storage::Transaction &tx, const domain::Caller &caller,
                           std::span<api::AccessRequest> requests)
 {
+    const auto addressOf = [](api::AccessRequest &request) { return &request; };
+    addColleagueComments(
+        tx, caller, requests | std::views::transform(addressOf) | std::ranges::to<std::vector>());
+}
+
+void addColleagueComments(storage::Transaction &tx, const domain::Caller &caller,
+                          const std::vector<api::AccessRequest *> &requests)
+{
+    const auto all = requests | std::views::transform([](auto *one) -> auto & { return *one; });
     QSet<QUuid> ids;
-    for (const api::AccessRequest &request : requests) {
+    for (const api::AccessRequest &request : all) {
         if ((request.isPending() || request.isToReview()) &&
             (request.commentCount > 0 || request.correctsId))
             ids.insert(request.id);
     }
     const CommentsByRequest candidates = storage::comments::newestByColleagues(tx, ids, caller.id);
     const QSet<QUuid> visible = visibleCorrectedIds(tx, caller, candidates);
-    for (api::AccessRequest &request : requests) {
+    for (api::AccessRequest &request : all) {
         QSet<QUuid> authors;
         std::vector<api::Comment> latest;
         for (const api::Comment &comment : candidates.value(request.id)) {

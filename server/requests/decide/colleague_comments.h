@@ -14,6 +14,8 @@ namespace sb::services {
 /// emergency approval awaits review. Correcting a request must not make an objection disappear, so
 /// this includes comments on the requests that it replaces, if the caller may see them.
 void addColleagueComments(storage::Transaction &tx, const domain::Caller &caller,
+                          const std::vector<api::AccessRequest *> &requests);
+void addColleagueComments(storage::Transaction &tx, const domain::Caller &caller,
                           std::span<api::AccessRequest> requests);
 
 /// Returns PreconditionFailed if `seen` lacks the ID of a colleague's latest comment. In a set of

@@ -62,18 +62,6 @@ AuditEvent emergencyEvent(const AccessRequest &request, int approvals)
                           {u"required"_s, request.requiredApprovals}});
 }
 
-/// Combines the seen comments of the request and of all set members. Returns nullopt if the call
-/// didn't include any such list.
-std::optional<QStringList> allSeenComments(std::optional<QStringList> seen,
-                                           const std::vector<SeenMember> &setMembers)
-{
-    for (const SeenMember &member : setMembers) {
-        if (member.comments)
-            seen = seen.value_or(QStringList()) + *member.comments;
-    }
-    return seen;
-}
-
 } // namespace
 
 Result<storage::OpenedRequest> RequestEmergency::lockVisible(Transaction &tx,
@@ -90,7 +78,7 @@ Result<storage::OpenedRequest> RequestEmergency::lockVisible(Transaction &tx,
 Result<std::vector<AccessRequest>>
 RequestEmergency::findCovered(Transaction &tx, const domain::CallContext &call,
                               const storage::OpenedRequest &opened,
-                              const std::vector<SeenMember> &setMembers) const
+                              const QList<QUuid> &setMembers) const
 {
     const AccessRequest &request = opened.request;
     if (const auto may = domain::checkMayUseEmergency(call.actor, request); !may)
@@ -100,10 +88,7 @@ RequestEmergency::findCovered(Transaction &tx, const domain::CallContext &call,
             {.code = ErrorCode::WrongState,
              .message = u"The requester's account is disabled. Create your own request instead."_s},
             request.id);
-    QList<QUuid> shownIds;
-    for (const SeenMember &member : setMembers)
-        shownIds.append(member.id);
-    auto covered = requestsInEmergency(tx, call.actor, request, shownIds);
+    auto covered = requestsInEmergency(tx, call.actor, request, setMembers);
     if (!covered)
         return refusedEmergency(covered.error(), request.id);
     for (const AccessRequest &one : *covered) {
@@ -114,19 +99,13 @@ RequestEmergency::findCovered(Transaction &tx, const domain::CallContext &call,
         if (const auto current = checkRuleIsCurrent(tx, one); !current)
             return refusedEmergency(current.error(), request.id);
     }
-    for (const SeenMember &member : setMembers) {
-        if (const auto seen = m_query.checkSeenWarnings(tx, call, member.id, member.warnings);
-            !seen)
-            return failure(seen);
-    }
     return covered;
 }
 
 Result<AccessRequest> RequestEmergency::approve(const domain::CallContext &call, const QUuid &id,
                                                 const QString &reason, const QString &signature,
-                                                const std::optional<QStringList> &seenWarnings,
-                                                const std::optional<QStringList> &seenComments,
-                                                const std::vector<SeenMember> &setMembers) const
+                                                const SeenByApprover &seen,
+                                                const QList<QUuid> &setMembers) const
 {
     if (const auto readable = domain::checkJustification(reason, true, u"/reason"_s); !readable)
         return failure(readable);
@@ -138,12 +117,10 @@ Result<AccessRequest> RequestEmergency::approve(const domain::CallContext &call,
         const auto covered = findCovered(tx, call, *opened, setMembers);
         if (!covered)
             return failure(covered);
-        if (const auto seen = m_query.checkSeenWarnings(tx, call, id, seenWarnings); !seen)
-            return failure(seen);
-        if (const auto seen = checkSeenComments(tx, call.actor, request,
-                                                allSeenComments(seenComments, setMembers));
-            !seen)
-            return failure(seen);
+        if (const auto same = m_query.checkSeenWarnings(tx, call, id, seen.warnings); !same)
+            return failure(same);
+        if (const auto same = checkSeenComments(tx, call.actor, request, seen.comments); !same)
+            return failure(same);
         if (const auto added =
                 addVoteSignature(tx, call.actor, request, signature, lock::Role::Emergency);
             !added)
@@ -153,10 +130,8 @@ Result<AccessRequest> RequestEmergency::approve(const domain::CallContext &call,
         };
         if (!std::ranges::all_of(*covered, record))
             return refusedEmergency(rightsHaveChanged(), id);
-        QStringList shown = seenWarnings.value_or(QStringList());
-        for (const SeenMember &member : setMembers)
-            shown += member.warnings.value_or(QStringList());
-        const auto enqueued = m_dispatch.dispatchAtQuorum(tx, request, shown);
+        const auto enqueued =
+            m_dispatch.dispatchAtQuorum(tx, request, seen.warnings.value_or(QStringList()));
         if (enqueued.empty())
             return refusedEmergency(notApprovable(request), id);
         auto details = m_query.details(tx, call, id);

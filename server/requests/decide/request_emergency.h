@@ -2,18 +2,10 @@
 #pragma once
 
 #include "server/platform/transactions/unit_of_work.h"
-#include "server/requests/decide/request_dispatch.h"
+#include "server/requests/decide/request_decision.h"
 #include "server/requests/query/request_query.h"
 
 namespace sb::services {
-
-/// A member of a set of changes that the emergency approver was shown.
-struct SeenMember
-{
-    QUuid id = {};
-    std::optional<QStringList> warnings = {};
-    std::optional<QStringList> comments = {};
-};
 
 class RequestEmergency
 {
@@ -30,9 +22,8 @@ public:
     /// set can also fail with the errors of requestsInEmergency().
     [[nodiscard]] core::Result<domain::AccessRequest>
     approve(const domain::CallContext &call, const QUuid &id, const QString &reason,
-            const QString &signature = {}, const std::optional<QStringList> &seenWarnings = {},
-            const std::optional<QStringList> &seenComments = {},
-            const std::vector<SeenMember> &setMembers = {}) const;
+            const QString &signature = {}, const SeenByApprover &seen = {},
+            const QList<QUuid> &setMembers = {}) const;
     /// Returns InvalidValue, NotFound, WrongState, SelfApproval, NotEligible, or FreshLoginRequired
     /// if the workflow requires a fresh login.
     [[nodiscard]] core::Result<domain::AccessRequest>
@@ -45,8 +36,7 @@ private:
     /// covers.
     [[nodiscard]] core::Result<std::vector<domain::AccessRequest>>
     findCovered(storage::Transaction &tx, const domain::CallContext &call,
-                const storage::OpenedRequest &opened,
-                const std::vector<SeenMember> &setMembers) const;
+                const storage::OpenedRequest &opened, const QList<QUuid> &setMembers) const;
 
     const UnitOfWork &m_unitOfWork;
     const RequestQuery &m_query;

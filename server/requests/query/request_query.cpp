@@ -139,18 +139,6 @@ void addCorrection(Transaction &tx, const domain::Caller &caller, AccessRequest 
         request.correction->comments = storage::comments::listByRequest(tx, before.id);
 }
 
-/// Asks an agent for the secret's keys on a voter's behalf, and returns whether one was asked.
-/// Errors are ignored, so that the voter still gets the request.
-bool askAgentForVoter(const UnitOfWork &unitOfWork, const domain::CallContext &call,
-                      const QUuid &secretId)
-{
-    const auto asked = unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
-        const auto event = askForKeys(tx, call.actor, secretId);
-        return event ? MaybeAudited<bool>{.value = true, .events = {*event}} : MaybeAudited<bool>{};
-    });
-    return asked.value_or(false);
-}
-
 storage::RequestFilter withSecretNamesParsed(Transaction &tx, storage::RequestFilter filter)
 {
     if (filter.words.isEmpty())
@@ -201,22 +189,6 @@ void markPausedAccess(Transaction &tx, AccessRequest &request)
         request.valuesExpireAt ? QString(request.progressText + u' ' + pause) : pause;
 }
 
-/// If the request can't be approved under today's rule, says so instead of offering a vote.
-void markOutdatedRule(Transaction &tx, AccessRequest &request)
-{
-    const auto current = checkRuleIsCurrent(tx, request);
-    if (current)
-        return;
-    api::addWarning(
-        request,
-        {.code = u"stricter_rule"_s, .level = u"danger"_s, .text = current.error().message}, 0);
-    request.mayDecide = false;
-    request.mayUseEmergency.reset();
-    request.approvalEffect.clear();
-    request.progressText = u"Pending. Waiting for the requester."_s;
-    request.summary = domain::summaryOf(request, core::SystemClock().now());
-}
-
 void warnOfBusySecret(api::AccessRequest &request, const storage::RequestWarnings &found)
 {
     if (found.hasUncomparedWrites && !request.warnings.contains("changed_since"_L1))
@@ -235,14 +207,11 @@ Result<AccessRequest> RequestQuery::get(const domain::CallContext &call, const Q
                             : storage::RequestExtras::None;
     const auto query = [&](Transaction &tx) { return details(tx, call, id, extras); };
     auto request = m_unitOfWork.readOnce(query);
-    if (request && request->mayAskForKeys &&
-        askAgentForVoter(m_unitOfWork, call, request->secretId.value()))
+    if (request && askForKeys(call, *request))
         request = m_unitOfWork.readOnce(query);
     if (!request)
         return failure(request);
-    // A member that only waits for its set keeps its approval, as an approved request does.
-    if (request->isPending() && !request->waitsForSet.value_or(false))
-        m_unitOfWork.readOnce([&](Transaction &tx) { markOutdatedRule(tx, *request); });
+    m_unitOfWork.readOnce([&](Transaction &tx) { markOutdatedRule(tx, *request); });
     if (request->isReadyToReveal() && m_unitOfWork.readOnce([&](Transaction &tx) {
             return storage::request_warnings::isChangedAfterRead(tx, id);
         }))
@@ -274,14 +243,7 @@ Result<api::AccessRequest> RequestQuery::getWithValueChecks(const domain::CallCo
     auto request = get(call, id, withApprovers);
     if (!request)
         return failure(request);
-    const core::Timestamp now = core::SystemClock().now();
-    const auto results = m_unitOfWork.readOnce([&](Transaction &tx) {
-        return m_checker.resultsFor(tx, call.actor, std::array{&std::as_const(*request)}, now);
-    });
-    if (results.contains(id)) {
-        request->valueChecks = results.value(id);
-        request->summary = domain::summaryOf(*request, now);
-    }
+    m_unitOfWork.readOnce([&](Transaction &tx) { addValueChecks(tx, call.actor, {&*request}); });
     return api::AccessRequest(std::move(*request));
 }
 
@@ -339,7 +301,7 @@ AccessRequest RequestQuery::describe(Transaction &tx, const domain::Caller &call
 {
     // Load the comments here rather than with the warnings, because notifications share the code
     // for warnings.
-    addColleagueComments(tx, caller, {static_cast<api::AccessRequest *>(&opened.request), 1});
+    addColleagueComments(tx, caller, std::vector<api::AccessRequest *>{&opened.request});
     AccessRequest request = complete(std::move(opened), caller);
     if (set)
         domain::adjustActions(request, *set, caller);
@@ -398,6 +360,46 @@ Result<void> RequestQuery::checkSeenWarnings(Transaction &tx, const domain::Call
     storage::OpenedRequest opened = storage::requests::open(tx, id).value();
     markNewerValuesInSet(tx, {&opened});
     return domain::checkSeenWarnings(complete(std::move(opened), call.actor).warnings, *seen);
+}
+
+void RequestQuery::markOutdatedRule(Transaction &tx, AccessRequest &request)
+{
+    // A member that only waits for its set keeps its approval, as an approved request does.
+    if (!request.isPending() || request.waitsForSet.value_or(false))
+        return;
+    const auto current = checkRuleIsCurrent(tx, request);
+    if (current)
+        return;
+    api::addWarning(
+        request,
+        {.code = u"stricter_rule"_s, .level = u"danger"_s, .text = current.error().message}, 0);
+    request.mayDecide = false;
+    request.mayUseEmergency.reset();
+    request.approvalEffect.clear();
+    request.progressText = u"Pending. Waiting for the requester."_s;
+    request.summary = domain::summaryOf(request, core::SystemClock().now());
+}
+
+bool RequestQuery::askForKeys(const domain::CallContext &call, const AccessRequest &request) const
+{
+    const auto ask = [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
+        const auto event = services::askForKeys(tx, call.actor, request.secretId.value());
+        return event ? MaybeAudited<bool>{.value = true, .events = {*event}} : MaybeAudited<bool>{};
+    };
+    return request.mayAskForKeys && m_unitOfWork.write(call, ask).value_or(false);
+}
+
+void RequestQuery::addValueChecks(Transaction &tx, const domain::Caller &caller,
+                                  const std::vector<AccessRequest *> &requests) const
+{
+    const core::Timestamp now = core::SystemClock().now();
+    const auto results = m_checker.resultsFor(tx, caller, requests, now);
+    for (AccessRequest *request : requests) {
+        if (!results.contains(request->id))
+            continue;
+        request->valueChecks = results.value(request->id);
+        request->summary = domain::summaryOf(*request, now);
+    }
 }
 
 domain::ReminderFacts RequestQuery::reminderFacts(Transaction &tx,

@@ -1,9 +1,14 @@
-// The part of RequestQuery that lets clients show and poll a whole set with one call.
+// The part of RequestQuery that describes a whole set, or several similar requests, at once.
+#include "server/requests/decide/colleague_comments.h"
 #include "server/requests/query/new_secret_warnings.h"
 #include "server/requests/query/request_query.h"
+#include "server/requests/request_permissions.h"
 #include "server/requests/sets/newer_values_in_set.h"
 #include "server/requests/sets/set_rules.h"
+#include "server/requests/sets/set_state.h"
 #include "server/requests/submit/undo_permission.h"
+
+#include <ranges>
 
 namespace sb::services {
 
@@ -32,6 +37,24 @@ void copyDetails(const api::AccessRequest &from, api::AccessRequest &to)
 
 } // namespace
 
+std::vector<domain::AccessRequest>
+RequestQuery::completeMany(storage::Transaction &tx, const domain::Caller &caller,
+                           const std::vector<storage::OpenedRequest *> &opened,
+                           const domain::StoredSet *set)
+{
+    markNewerValuesInSet(tx, opened);
+    std::vector<domain::AccessRequest> requests;
+    requests.reserve(opened.size());
+    for (storage::OpenedRequest *one : opened) {
+        domain::AccessRequest &request = requests.emplace_back(complete(std::move(*one), caller));
+        if (set)
+            domain::adjustActions(request, *set, caller);
+        request.mayUndo = offersUndo(tx, caller, request);
+        addFolderNote(tx, caller, request);
+    }
+    return requests;
+}
+
 void RequestQuery::addMemberDetails(storage::Transaction &tx, const domain::Caller &caller,
                                     const domain::StoredSet &set,
                                     std::vector<api::AccessRequest> &members)
@@ -41,19 +64,56 @@ void RequestQuery::addMemberDetails(storage::Transaction &tx, const domain::Call
         ids.insert(member.id);
     auto found = storage::requests::openWithVotes(tx, ids);
     std::vector<storage::OpenedRequest *> all;
-    for (storage::OpenedRequest &opened : found)
-        all.push_back(&opened);
-    markNewerValuesInSet(tx, all);
-    for (api::AccessRequest &member : members) {
-        storage::OpenedRequest opened = found.take(member.id);
-        opened.request.set = member.set;
-        opened.request.waitsForSet = member.waitsForSet;
-        domain::AccessRequest details = complete(std::move(opened), caller);
-        domain::adjustActions(details, set, caller);
-        details.mayUndo = offersUndo(tx, caller, details);
-        addFolderNote(tx, caller, details);
-        copyDetails(details, member);
+    for (const api::AccessRequest &member : members) {
+        storage::OpenedRequest *opened = all.emplace_back(&*found.find(member.id));
+        opened->request.set = member.set;
+        opened->request.waitsForSet = member.waitsForSet;
     }
+    for (const auto &[details, member] :
+         std::views::zip(completeMany(tx, caller, all, &set), members))
+        copyDetails(details, member);
+}
+
+std::vector<domain::AccessRequest> RequestQuery::detailsOfMany(storage::Transaction &tx,
+                                                               const domain::Caller &caller,
+                                                               const QSet<QUuid> &ids)
+{
+    auto found = storage::requests::openWithVotes(tx, ids);
+    std::vector<storage::OpenedRequest *> visible;
+    std::vector<api::AccessRequest *> described;
+    for (storage::OpenedRequest &opened : found) {
+        if (domain::maySee(caller, opened.request)) {
+            visible.push_back(&opened);
+            described.push_back(&opened.request);
+        }
+    }
+    std::ranges::sort(visible, {}, [](const storage::OpenedRequest *one) {
+        return std::pair(one->request.createdAt, one->request.id.toRfc4122());
+    });
+    const auto sets = addSetStates(tx, described);
+    addColleagueComments(tx, caller, described);
+    auto requests = completeMany(tx, caller, visible, sets.isEmpty() ? nullptr : &*sets.begin());
+    for (domain::AccessRequest &request : requests)
+        markOutdatedRule(tx, request);
+    return requests;
+}
+
+void RequestQuery::addContext(storage::Transaction &tx, const domain::CallContext &call,
+                              domain::AccessRequest &request) const
+{
+    // The history reveals requests that the caller may not see, so it's only for their decision.
+    const bool isVoter = request.mayDecide && request.requesterId != call.actor.id;
+    const auto whole =
+        details(tx, call, request.id,
+                isVoter ? storage::RequestExtras::ForVoter : storage::RequestExtras::None);
+    if (!whole)
+        return;
+    request.history = whole->history;
+    request.correction = whole->correction;
+    request.keyChanges = whole->keyChanges;
+    request.undone = whole->undone;
+    request.databaseUsers = whole->databaseUsers;
+    request.rolloutFailure = whole->rolloutFailure;
 }
 
 } // namespace sb::services

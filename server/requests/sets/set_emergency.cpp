@@ -16,17 +16,12 @@ core::Result<std::vector<AccessRequest>> requestsInEmergency(storage::Transactio
                                                              const AccessRequest &request,
                                                              const QList<QUuid> &shownIds)
 {
-    const QString pointer = u"/set_members"_s;
-    if (!domain::isInSetOfChanges(request)) {
-        if (!shownIds.isEmpty())
-            return failure(ErrorCode::InvalidValue, u"is only allowed for a set of changes"_s,
-                           pointer);
+    if (!domain::isInSetOfChanges(request))
         return std::vector{request};
-    }
     if (shownIds.isEmpty())
         return failure(ErrorCode::WrongState,
                        u"This request is part of a set, which needs one emergency approval for all "
-                       u"its requests. Use the browser, or client version 0.10.0 or later."_s);
+                       u"its requests. Use POST /api/v1/decisions."_s);
     QList<QUuid> neededIds;
     for (const domain::SetMember &member : storage::sets::get(tx, *request.setId).members) {
         if (member.needsApproval())
@@ -43,9 +38,9 @@ core::Result<std::vector<AccessRequest>> requestsInEmergency(storage::Transactio
     }
     if (!neededIds.contains(request.id) || !std::ranges::is_permutation(neededIds, shownIds))
         return failure(ErrorCode::PreconditionFailed,
-                       u"The requests that still need approval have changed. Review the set "
-                       u"again."_s,
-                       pointer);
+                       u"An emergency approval must list exactly the requests in this set that "
+                       u"still need approval. Review the set again."_s,
+                       u"/request_ids"_s);
     return covered;
 }
 

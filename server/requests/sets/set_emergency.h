@@ -15,10 +15,9 @@ namespace sb::services {
 /// `request`, unless it's in a set of changes. `shownIds` are the members that the caller was
 /// shown.
 ///
-/// Returns WrongState if the set isn't full, or if the caller's client knows nothing about sets.
-/// Returns NotEligible if the caller lacks the emergency role for a member, PreconditionFailed if
-/// `shownIds` aren't exactly the members that lack approvals, and InvalidValue if `shownIds` is
-/// given for a request that isn't in a set of changes.
+/// For a set of changes, returns WrongState without `shownIds`, NotEligible if the caller lacks the
+/// emergency role for a member, and PreconditionFailed if `shownIds` aren't exactly the members
+/// that lack approvals.
 [[nodiscard]] core::Result<std::vector<domain::AccessRequest>>
 requestsInEmergency(storage::Transaction &tx, const domain::Caller &caller,
                     const domain::AccessRequest &request, const QList<QUuid> &shownIds);

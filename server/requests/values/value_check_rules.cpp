@@ -10,8 +10,6 @@ namespace sb::domain {
 
 using namespace Qt::StringLiterals;
 
-namespace {
-
 QString checkedValuesText(qsizetype checked, qsizetype total)
 {
     if (checked < total)
@@ -22,8 +20,6 @@ QString checkedValuesText(qsizetype checked, qsizetype total)
     return total == 1 ? u"The value was checked for common mistakes only."_s
                       : u"The values were checked for common mistakes only."_s;
 }
-
-} // namespace
 
 bool maySeeValueChecks(const Caller &caller, const AccessRequest &request, core::Timestamp now)
 {

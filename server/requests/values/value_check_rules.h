@@ -21,4 +21,7 @@ namespace sb::domain {
                                              const QHash<QString, checks::CheckResult> &results,
                                              core::Timestamp now);
 
+/// Returns e.g. `2 of 3 values were checked for common mistakes.`
+[[nodiscard]] QString checkedValuesText(qsizetype checked, qsizetype total);
+
 } // namespace sb::domain

@@ -118,6 +118,8 @@ const std::map<QByteArray, QString> &gates()
         {"GET /api/v1/requests/{id}/undo", u"secret.request"_s},
         {"POST /api/v1/requests/{id}/undo", u"secret.request"_s},
         {"POST /api/v1/requests/{id}/emergency", u"bearer"_s},
+        {"POST /api/v1/decisions", u"bearer"_s},
+        {"POST /api/v1/decisions/preview", u"bearer"_s},
         {"POST /api/v1/requests/{id}/review", u"bearer"_s},
         {"POST /api/v1/requests/{id}/confirm-removal", u"agent.mint"_s},
         {"POST /api/v1/requests/{id}/remind", u"bearer"_s},

@@ -45,6 +45,7 @@ const std::set<QByteArray> &excused()
         "POST /api/v1/auth/second-factor/security-keys",
         "POST /api/v1/policies/simulate",
         "POST /api/v1/requests/check",
+        "POST /api/v1/decisions/preview",
         "POST /api/v1/dry-run",
         // Has nothing to do in this test.
         "POST /api/v1/kms/rewrap",
@@ -347,6 +348,8 @@ void TestRevokedWhileWaiting::addFollowUps()
             "id FROM roles WHERE name = 'admin') WHERE id = $id; UPDATE workflow_definitions SET "
             "emergency_role_id = (SELECT id FROM roles WHERE name = 'admin') WHERE min_approvers > "
             "0"));
+    add("POST", "/api/v1/decisions", {},
+        {{u"action"_s, u"approve"_s}, {u"request_ids"_s, QJsonArray{m_fixture->submitPatch()}}});
     add("POST", "/api/v1/requests/{id}/review",
         prepared(
             m_fixture->submitPatch(),

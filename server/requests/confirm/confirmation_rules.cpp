@@ -1,0 +1,193 @@
+#include "server/requests/confirm/confirmation_rules.h"
+
+#include "server/requests/confirm/concern_rules.h"
+#include "server/requests/confirm/decision_scope.h"
+#include "server/requests/confirm/decision_sentences.h"
+#include "shared/core/uuid_text.h"
+
+#include <algorithm>
+#include <map>
+
+namespace sb::domain {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// The fact that a request was listed at all.
+const QString listedFact = u"listed"_s;
+
+QString stateFactOf(const DecisionFacts &facts, const AccessRequest &request)
+{
+    if (facts.action == DecisionAction::Review)
+        return request.isToReview() ? u"to review"_s : u"closed"_s;
+    return request.isPending() ? u"approvals %1"_s.arg(request.approveCount) : u"closed"_s;
+}
+
+bool isUnseen(const Concern &concern, const SeenToken &seen)
+{
+    return !concern.fact.isEmpty() && !seen.has(concern.requestId, concern.fact);
+}
+
+/// Returns a sentence about the most serious thing that `seen` lacks, or an empty string.
+QString newsText(const DecisionFacts &facts, const std::vector<Concern> &concerns,
+                 const SeenToken &seen)
+{
+    const QString subject = facts.set()                    ? u"This set"_s
+                            : facts.candidates.size() == 1 ? u"This request"_s
+                                                           : u"One of these requests"_s;
+    auto unseen = concerns | std::views::filter([&](auto &one) { return isUnseen(one, seen); });
+    if (!unseen.empty()) {
+        QString kind = std::ranges::max_element(unseen, {}, &Concern::weight)->shown.kind;
+        return u"%1 has a new %2."_s.arg(subject, kind.replace(u'_', u' '));
+    }
+    QString text;
+    for (const Candidate &one : facts.candidates) {
+        if (facts.endsRequests() || (!one.isNamed && !facts.concerns(one)))
+            continue;
+        if (!seen.has(one.request.id, listedFact))
+            return one.request.correctsId ? u"The requester has corrected a request."_s
+                                          : u"There is a new request in this list."_s;
+        if (!seen.has(one.request.id, stateFactOf(facts, one.request)))
+            text = one.request.isPending() ? u"The approvals have changed."_s
+                                           : subject + u" has changed."_s;
+    }
+    return text;
+}
+
+/// A concern with all the requests that have it.
+struct SharedConcern : Concern
+{
+    QList<QUuid> requestIds = {};
+};
+
+/// Merges the concerns that read the same, and sorts them for display.
+std::vector<SharedConcern> merged(const std::vector<Concern> &concerns,
+                                  const std::optional<SeenToken> &seen)
+{
+    std::vector<SharedConcern> shared;
+    std::map<std::pair<QString, QString>, std::size_t> indexes;
+    Weight ofComments = Weight::Note;
+    for (const Concern &concern : concerns) {
+        if (concern.isRedundant)
+            continue;
+        const auto [found, isFirst] =
+            indexes.try_emplace({concern.shown.text, concern.shown.quote}, shared.size());
+        SharedConcern &one = isFirst ? shared.emplace_back(concern) : shared[found->second];
+        if (!one.requestIds.contains(concern.requestId))
+            one.requestIds.append(concern.requestId);
+        if (concern.weight > one.weight) {
+            one.weight = concern.weight;
+            one.shown.level = concern.shown.level;
+        }
+        // A comment that is repeated belongs where it was last made, which may be after an answer.
+        one.at = std::max(one.at, concern.at);
+        one.shown.stopsScripts |= concern.shown.stopsScripts;
+        one.shown.isNew |= seen && isUnseen(concern, *seen);
+        if (concern.shown.kind == "comment"_L1)
+            ofComments = std::max(ofComments, concern.weight);
+    }
+    std::ranges::stable_sort(shared, {}, [&](const SharedConcern &one) {
+        const Weight weight = one.shown.kind == "comment"_L1 ? ofComments : one.weight;
+        return std::pair(-std::to_underlying(weight), one.at);
+    });
+    return shared;
+}
+
+/// Returns the weight of the worst concern that sets the candidate apart from the others. One that
+/// they all share is covered by the confirmation itself.
+Weight ownWeightOf(const DecisionFacts &facts, const Candidate &candidate,
+                   const std::vector<SharedConcern> &concerns)
+{
+    Weight weight = Weight::Note;
+    for (const SharedConcern &concern : concerns) {
+        const auto has = [&](const Candidate &one) {
+            return concern.requestIds.contains(one.request.id);
+        };
+        if (concern.weight > weight && has(candidate) &&
+            (facts.decidableCount() == 1 || !std::ranges::all_of(facts.decidable(), has)))
+            weight = concern.weight;
+    }
+    return weight;
+}
+
+bool needsOptIn(const AccessRequest &request, Weight weight)
+{
+    // Outside production, warnings on a set's members are too common to ask about each.
+    const bool toleratesWarnings =
+        request.set && request.environmentType && !request.isProduction();
+    return weight >= (toleratesWarnings ? Weight::ValueProblem : Weight::Warning);
+}
+
+std::vector<api::DecisionItem> itemsOf(const DecisionFacts &facts,
+                                       const std::vector<Concern> &concerns,
+                                       const std::vector<SharedConcern> &shared,
+                                       const std::optional<SeenToken> &seen)
+{
+    const bool hasChoice = facts.decidableCount() > 1 && !facts.isAllOrNone() &&
+                           facts.action != DecisionAction::Review;
+    std::multimap<std::pair<int, bool>, api::DecisionItem> sorted;
+    for (const Candidate &candidate : facts.candidates) {
+        const AccessRequest &request = candidate.request;
+        const Weight weight = ownWeightOf(facts, candidate, shared);
+        const bool isNewcomer = seen && !seen->has(request.id, listedFact);
+        const auto isOwnNews = [&](const Concern &concern) {
+            return concern.requestId == request.id && isUnseen(concern, *seen);
+        };
+        sorted.emplace(
+            std::pair(-std::to_underlying(weight), !candidate.isDecidable()),
+            api::DecisionItem{.request = request,
+                              .whyNot = candidate.whyNot,
+                              .needsOptIn = hasChoice && candidate.isDecidable() &&
+                                            (isNewcomer || needsOptIn(request, weight)),
+                              .isLastApproval = isLastApproval(facts.action, candidate),
+                              .hasNews = seen && !facts.endsRequests() &&
+                                         (!seen->has(request.id, stateFactOf(facts, request)) ||
+                                          std::ranges::any_of(concerns, isOwnNews))});
+    }
+    return sorted | std::views::values | std::views::as_rvalue | std::ranges::to<std::vector>();
+}
+
+} // namespace
+
+api::DecisionPreview previewOf(const DecisionFacts &facts, const std::optional<SeenToken> &seen,
+                               core::Timestamp now)
+{
+    const std::vector<Concern> concerns = concernsOf(facts);
+    std::vector<SharedConcern> shared = merged(concerns, seen);
+    api::DecisionPreview preview{.newsText = seen ? newsText(facts, concerns, *seen) : QString(),
+                                 .isAllOrNone = facts.isAllOrNone(),
+                                 .items = itemsOf(facts, concerns, shared, seen)};
+    addSentences(preview, facts, now);
+    SeenToken token;
+    for (const Candidate &candidate : facts.candidates) {
+        const AccessRequest &request = candidate.request;
+        token.add(request.id, listedFact);
+        token.add(request.id, stateFactOf(facts, request));
+        preview.isRefreshing |=
+            facts.concerns(candidate) && request.keyChanges && request.keyChanges->isRefreshing;
+    }
+    for (const Concern &concern : concerns) {
+        if (!concern.fact.isEmpty())
+            token.add(concern.requestId, concern.fact);
+    }
+    preview.token = token.toText();
+    for (SharedConcern &concern : shared) {
+        for (const QUuid &id : std::as_const(concern.requestIds))
+            concern.shown.requestIds.append(core::toText(id));
+        concern.shown.subject = subjectText(facts, concern.requestIds);
+        preview.concerns.push_back(std::move(concern.shown));
+    }
+    return preview;
+}
+
+core::Result<void> checkNothingIsNew(const DecisionFacts &facts, const SeenToken &seen)
+{
+    const QString news = newsText(facts, concernsOf(facts), seen);
+    if (news.isEmpty())
+        return {};
+    return core::failure(core::ErrorCode::PreconditionFailed,
+                         news + u" Review it before you continue."_s, u"/seen"_s);
+}
+
+} // namespace sb::domain

@@ -1,0 +1,19 @@
+// What people have said about requests, including the ones that came before them.
+#pragma once
+
+#include "server/requests/access_request_repository.h"
+#include "server/requests/confirm/decision_facts.h"
+
+namespace sb::storage::remarks {
+
+/// Returns the comments on these requests, oldest first. Neither correcting nor resubmitting may
+/// make an objection disappear, so this includes the comments and rejections of the requests that
+/// they correct, and of the requester's recently rejected or withdrawn requests for the same keys,
+/// as far as the viewer may see those.
+///
+/// At most 200 have their text. Everyone's latest remark on each request has priority, and the
+/// requester comes last.
+[[nodiscard]] std::vector<domain::Remark> list(Transaction &tx, const RequestViewer &viewer,
+                                               const QList<QUuid> &requestIds);
+
+} // namespace sb::storage::remarks
