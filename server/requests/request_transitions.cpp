@@ -37,7 +37,7 @@ bool requests::transition(Transaction &tx, const QUuid &id, domain::RequestStatu
             key_results = ?::jsonb -> 0,
             replaced_dates = coalesce(?::jsonb, replaced_dates),
             decided_at = CASE WHEN ?::boolean THEN coalesce(decided_at, now()) ELSE decided_at END,
-            finished_at = CASE WHEN ?::boolean THEN now() ELSE finished_at END
+            finished_at = CASE WHEN ?::boolean THEN greatest(now(), decided_at) ELSE finished_at END
         WHERE id = ? AND status = ?)"_s;
 
     return tx.execute(moveRequest,
@@ -88,18 +88,22 @@ bool requests::approveAtQuorum(Transaction &tx, const domain::RequestJob &job,
     // until then. `kept` avoids `shredded_at IS NULL`, which would let PostgreSQL scan the index of
     // all stored values, because its statistics often show that index as empty.
     //
+    // The times come from the statement, because now() is the start of the transaction, which says
+    // nothing about the order of approvals.
+    //
     // `found_secret`: if the secret was known to exist at any time since submission, an approver
     // may have seen that, so the job must not create it. AWS secrets without a value are exempt,
     // because an agent may list them but treat them as absent when writing.
     static const QString approveRequest = uR"(
         WITH approved AS (
             UPDATE access_requests r
-            SET status = 'approved', job_id = :job, decided_at = now(),
-                expires_at = greatest(now(), r.not_before) + :seconds::bigint * interval '1 second'
+            SET status = 'approved', job_id = :job, decided_at = statement_timestamp(),
+                expires_at = greatest(statement_timestamp(), r.not_before) + :seconds::bigint * interval '1 second'
             WHERE r.id = :request AND r.status = 'pending'
               AND (r.is_released OR r.expires_at > clock_timestamp()
                                     AND (SELECT u.enabled FROM users u WHERE u.id = r.requester_id) AND sb_is_complete(r))
-            RETURNING r.store_id, r.secret_id, r.type, r.restores_secret, r.created_at, r.expires_at, greatest(now(), r.not_before) AS due_at
+            RETURNING r.store_id, r.secret_id, r.type, r.restores_secret, r.created_at, r.expires_at, r.decided_at,
+                      greatest(r.decided_at, r.not_before) AS due_at
         ), kept AS (
             UPDATE secret_wraps w SET expires_at = approved.expires_at
             FROM approved WHERE w.request_id = :request AND w.encrypted_value IS NOT NULL
@@ -107,7 +111,8 @@ bool requests::approveAtQuorum(Transaction &tx, const domain::RequestJob &job,
         INSERT INTO sync_jobs (id, request_id, correlation_id, job_type, agent_scope, scope_provider, scope_cluster, scope_agent,
                                payload, generates, required_ability, created_at, not_before, store_id, secret_id, found_secret)
         SELECT :job::uuid, :request::uuid, ?::uuid, ?::text, ?::jsonb, ?::text, ?::text, ?::uuid,
-               ?::jsonb, ?::boolean, ?::text, due_at, nullif(due_at, now()), store_id, secret_id, type = 'patch' AND NOT restores_secret AND EXISTS (
+               ?::jsonb, ?::boolean, ?::text, due_at, nullif(due_at, decided_at), store_id, secret_id,
+               type = 'patch' AND NOT restores_secret AND EXISTS (
                    SELECT FROM secrets s
                    WHERE s.id = sb_secret_id(approved.secret_id) AND (s.version IS NOT NULL OR NOT jsonb_exists(?::jsonb, s.provider_type))
                      AND (s.status = 'present' OR s.status = 'missing' AND s.missing_at > approved.created_at))

@@ -144,8 +144,13 @@ std::vector<QUuid> sets::release(Transaction &tx, const QUuid &setId)
             WHERE set_id = :set AND (status = 'pending') IS TRUE AND (SELECT sb_is_set_approved(:set))
             RETURNING id, created_at)
         SELECT id FROM released ORDER BY created_at, id)"_s;
+    static const QString awaitTurn =
+        u"SELECT 1 FROM pg_advisory_xact_lock(hashtextextended('secret-broker: release of a set', 0))"_s;
 
-    return memberIdsFrom(tx.query(releaseMembers, {{"set", setId}}));
+    auto ids = memberIdsFrom(tx.query(releaseMembers, {{"set", setId}}));
+    if (!ids.empty())
+        (void)tx.query(awaitTurn);
+    return ids;
 }
 
 } // namespace sb::storage

@@ -36,6 +36,10 @@ findMany(Transaction &tx, const QSet<QUuid> &setIds, const std::optional<QUuid> 
 
 /// Releases all members of a locked set of changes, or none (sb_is_set_approved). Returns their
 /// IDs, oldest first. The caller must approve each of them in the same transaction.
+///
+/// After a release, waits for any other transaction that has released a set. Agents see jobs in the
+/// order of their commits, so two sets that share secrets could otherwise leave a mix of both. Take
+/// all other request and set locks first, because the next release waits until this one commits.
 [[nodiscard]] std::vector<QUuid> release(Transaction &tx, const QUuid &setId);
 
 } // namespace sets

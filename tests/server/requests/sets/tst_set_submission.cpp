@@ -167,14 +167,13 @@ private Q_SLOTS:
             << u"cannot ask"_s << QString();
         QTest::newRow("correction") << changeOf(u"app/b"_s, {{u"corrects_id"_s, unknown}})
                                     << u"correction"_s << u"/corrects_id"_s;
-        QTest::newRow("value in the reason")
-            << withValue(u"app/b"_s, u"x7Kq-92mf-Lp3z"_s,
-                         {{u"justification"_s, u"now x7Kq-92mf-Lp3z"_s}})
-            << u"reason"_s << u"/justification"_s;
+        QJsonObject wordy = changeOf(u"app/b"_s);
+        wordy.insert(u"justification"_s, QString(4001, u'x'));
+        QTest::newRow("long reason") << wordy << u"characters"_s << u"/justification"_s;
         QTest::newRow("kept value")
             << changeOf(u"app/b"_s,
-                        {{u"key_values"_s, QJsonObject{{u"K"_s, QJsonObject{{u"keep"_s, true}}}}}})
-            << u"can only be kept"_s << u"/key_values/K"_s;
+                        {{u"key_values"_s, QJsonObject{{u"L"_s, QJsonObject{{u"keep"_s, true}}}}}})
+            << u"can only be kept"_s << u"/key_values/L"_s;
     }
 
     void oneRefusedMemberStopsTheWholeSet()
