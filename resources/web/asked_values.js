@@ -145,8 +145,8 @@ export async function showLinkPage() {
       mayHaveArrived = mayHaveArrived || isUnclear(error);
       // The server doesn't distinguish a used link from an invalid one.
       if (!mayHaveArrived || !isProblem(error, 'not_found')) throw error;
-      throw new Error('Your earlier attempt may have worked, because this link can no longer be used. ' +
-        'Ask the person who sent you the link whether the value arrived.', {cause: error});
+      throw new Error('Your earlier attempt may have worked. This link can no longer be used, so ' +
+        'ask the person who sent it whether the value arrived.', {cause: error});
     }
   }
 
