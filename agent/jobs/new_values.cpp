@@ -260,7 +260,7 @@ Result<void> checkNoneIsNewer(const JobTools &tools, const ParsedJob &job, const
     const QString next =
         tools.order ? u". An undo on a locked secret never overwrites newer values, so nothing was "
                       u"written. Request a new change with the values you need."_s
-                    : u". The request did not warn about this, so this secret was not changed. "
+                    : u". This undo never overwrites newer values, so this secret was not changed. "
                       u"To overwrite them, undo the original change again."_s;
     return failure(ErrorCode::InvalidValue,
                    noteOf(api::undoFoundNewerValues.toString(), newer) + next);

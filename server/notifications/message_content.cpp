@@ -275,9 +275,13 @@ private:
                                           owner(), stateOfUsers, secrets()),
                                       .next = u"%1 can reveal each name and password once."_s.arg(
                                           isForRequester() ? u"You"_s : requester())};
+            const bool isTimed = std::ranges::any_of(m_notification.requests, [](const auto &read) {
+                return read.accessSeconds.has_value();
+            });
             return MessageContent{.headline = u"%1 values %2: %3"_s.arg(owner(), state, secrets()),
-                                  .next = u"%1 can reveal each value once."_s.arg(
-                                      isForRequester() ? u"You"_s : requester())};
+                                  .next = (isTimed ? u"%1 can reveal the values now."_s
+                                                   : u"%1 can reveal each value once."_s)
+                                              .arg(isForRequester() ? u"You"_s : requester())};
         };
         switch (m_notification.event) {
         case Approved:

@@ -272,6 +272,54 @@ QString insertStatement()
         .arg(columns.join(u", "_s), places.join(u", "_s));
 }
 
+struct ListOptions
+{
+    /// The `mayDecide` of all pending requests. If unset, each one is checked.
+    std::optional<bool> mayDecide = {};
+    bool withRollouts = false;
+    /// Keeps the order of the IDs, instead of putting the newest request first.
+    bool keepsOrder = false;
+};
+
+std::vector<api::AccessRequest> loadListed(Transaction &tx, const RequestViewer &viewer,
+                                           const std::vector<QUuid> &ids,
+                                           const ListOptions &options)
+{
+    static const QString listRequests =
+        u"SELECT "_s + requestColumns + u", "_s + approveCount + u", "_s + quorumColumn + u", "_s +
+        valuesExpireAt + u" AS values_expire_at, coalesce(?::boolean, "_s + mayDecideCondition +
+        u") AS may_decide, CASE WHEN r.is_emergency THEN sb_may_review(r, ?::uuid) END AS may_review, "_s +
+        u"?::boolean AND "_s + hasFailedRollout + u" AS rollout_failed, "_s +
+        secret_names::column(u"r.store_id"_s) + fromRequests + uR"(WHERE r.id = ANY (:ids::uuid[])
+        ORDER BY CASE WHEN ?::boolean THEN array_position(:ids::uuid[], r.id) END, r.created_at DESC, r.id DESC)"_s;
+
+    std::vector<api::AccessRequest> requests;
+    if (ids.empty())
+        return requests;
+    requests.reserve(ids.size());
+    const auto rows = tx.query(listRequests, {options.mayDecide,
+                                              viewer.canVote,
+                                              viewer.userId,
+                                              viewer.userId,
+                                              viewer.userId,
+                                              options.withRollouts,
+                                              {"ids", arrayOf(ids)},
+                                              options.keepsOrder});
+    const RequestNames names(rows);
+    for (const Row &row : rows) {
+        api::AccessRequest &request = requests.emplace_back(requestFrom<api::AccessRequest>(row));
+        names.addTo(request);
+        request.approveCount = static_cast<int>(row.integer("approve_count"_L1));
+        addQuorum(row, request);
+        addRolloutFailure(row, request);
+        request.mayDecide = row.flag("may_decide"_L1) && request.isPending();
+        if (request.emergency)
+            request.mayReview = viewer.canVote && row.flag("may_review"_L1);
+        request.valuesExpireAt = row.optionalTime("values_expire_at"_L1);
+    }
+    return requests;
+}
+
 } // namespace
 
 bool requests::insert(Transaction &tx, const domain::AccessRequest &request, qint64 ttlSeconds,
@@ -527,43 +575,21 @@ domain::Page<api::AccessRequest> requests::list(Transaction &tx, const RequestVi
                                                 const RequestFilter &filter,
                                                 const domain::PageRequest &page, bool withRollouts)
 {
+    const domain::Page<QUuid> found = searchRequests(tx, viewer, filter, page);
     // If the rows were found by the `may_decide` filter, that condition isn't evaluated a second
     // time.
-    static const QString listRequests =
-        u"SELECT "_s + requestColumns + u", "_s + approveCount + u", "_s + quorumColumn + u", "_s +
-        valuesExpireAt + u" AS values_expire_at, (?::boolean OR "_s + mayDecideCondition +
-        u") AS may_decide, CASE WHEN r.is_emergency THEN sb_may_review(r, ?::uuid) END AS may_review, "_s +
-        u"?::boolean AND "_s + hasFailedRollout + u" AS rollout_failed, "_s +
-        secret_names::column(u"r.store_id"_s) + fromRequests + uR"(WHERE r.id = ANY (:ids::uuid[])
-        ORDER BY CASE WHEN ?::boolean THEN array_position(:ids::uuid[], r.id) END, r.created_at DESC, r.id DESC)"_s;
+    return {.items = loadListed(tx, viewer, found.items,
+                                {.mayDecide = filter.mayDecide ? std::optional(true) : std::nullopt,
+                                 .withRollouts = withRollouts,
+                                 .keepsOrder = filter.decidedByMe}),
+            .next = found.next};
+}
 
-    const domain::Page<QUuid> found = searchRequests(tx, viewer, filter, page);
-    domain::Page<api::AccessRequest> requests{.next = found.next};
-    if (found.items.empty())
-        return requests;
-    requests.items.reserve(found.items.size());
-    const auto rows = tx.query(listRequests, {filter.mayDecide,
-                                              viewer.canVote,
-                                              viewer.userId,
-                                              viewer.userId,
-                                              viewer.userId,
-                                              withRollouts,
-                                              {"ids", arrayOf(found.items)},
-                                              filter.decidedByMe});
-    const RequestNames names(rows);
-    for (const Row &row : rows) {
-        requests.items.push_back(requestFrom<api::AccessRequest>(row));
-        names.addTo(requests.items.back());
-        requests.items.back().approveCount = static_cast<int>(row.integer("approve_count"_L1));
-        addQuorum(row, requests.items.back());
-        addRolloutFailure(row, requests.items.back());
-        requests.items.back().mayDecide =
-            row.flag("may_decide"_L1) && requests.items.back().isPending();
-        if (requests.items.back().emergency)
-            requests.items.back().mayReview = viewer.canVote && row.flag("may_review"_L1);
-        requests.items.back().valuesExpireAt = row.optionalTime("values_expire_at"_L1);
-    }
-    return requests;
+std::vector<api::AccessRequest> requests::listByIds(Transaction &tx, const RequestViewer &viewer,
+                                                    const std::vector<QUuid> &ids)
+{
+    return loadListed(tx, viewer, ids,
+                      {.mayDecide = false, .withRollouts = true, .keepsOrder = true});
 }
 
 bool requests::isEligible(Transaction &tx, const QUuid &id, const QUuid &voterId)

@@ -78,7 +78,8 @@ struct RequestFilter
     /// Only pending and approved requests, and those that started a timed access that is still
     /// active.
     bool isOpen = false;
-    /// Only requests on which the viewer has voted. They are sorted by the time of that vote.
+    /// Only requests on which the viewer has voted, or whose emergency review they have closed.
+    /// They are sorted by the time of that decision.
     bool decidedByMe = false;
     /// The viewer's own requests that have values to reveal or a comment awaiting a reply.
     bool awaitsMe = false;
@@ -95,6 +96,8 @@ struct RequestFilter
     /// specifies.
     std::optional<QString> typeInName = {};
     std::optional<QUuid> storeInName = {};
+    /// Lists only the first matching member of each set. A page with very many members ends early.
+    bool foldsSets = false;
 };
 
 /// A request and its state at this moment.
@@ -176,6 +179,10 @@ namespace requests {
                                                     const RequestFilter &filter,
                                                     const domain::PageRequest &page,
                                                     bool withRollouts = false);
+/// Returns the requests as `list` does with `withRollouts`, but in the order of `ids`. The viewer
+/// must be allowed to see them. Doesn't set `mayDecide`.
+[[nodiscard]] std::vector<api::AccessRequest>
+listByIds(Transaction &tx, const RequestViewer &viewer, const std::vector<QUuid> &ids);
 
 /// Returns whether the user may vote on the request, even if they have already voted.
 /// approveAtQuorum counts votes by the same rule, except that for a signed order it only counts

@@ -148,7 +148,7 @@ private Q_SLOTS:
         m_vault.put(path, R"({"N":"new","ADDED":"x"})");
         m_vault.put(path, R"({"N":"by hand","ADDED":"x"})");
         const JobEnd refused = back();
-        expectRefusal(refused, "“N”. The request did not warn about this, so this secret was not");
+        expectRefusal(refused, "“N”. This undo never overwrites newer values, so this secret was");
         QVERIFY(refused.error.startsWith("The undo would overwrite newer values"_L1));
         QCOMPARE(m_vault.version(path), 3);
         // Neither another key counts, nor one that is already set back.

@@ -73,7 +73,7 @@ def sets(stage):
     stage.api(f"POST requests/{ids[0]}/redact", {"part": "justification"})
     ids[1] = stage.api("POST requests", changes[1] | {"corrects_id": ids[1]}, developer)["id"]
     approve(ids[:1])
-    for query in ("may_decide=true", "set_id=" + ids[0]):
+    for query in ("may_decide=true", "set_id=" + ids[0], "may_decide=true&fold_sets=true", "fold_sets=true", "search=" + ids[0][:8]):
         stage.api(f"GET requests?{query}&with_summary=true", who=scene.approver.headers)
     stage.api(f"POST requests/{ids[1]}/approve", {"seen_comments": []}, scene.approver.headers)
     approve(ids[2:])

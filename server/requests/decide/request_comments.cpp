@@ -8,6 +8,7 @@
 #include "server/requests/request_audit.h"
 #include "server/requests/request_permissions.h"
 #include "server/requests/request_visibility.h"
+#include "server/requests/sets/set_state.h"
 #include "server/requests/values/asked_value_rules.h"
 
 namespace sb::services {
@@ -96,10 +97,16 @@ Result<void> RequestComments::redact(const domain::CallContext &call, const QUui
 {
     static const QString action = u"request.redact"_s;
     const auto done = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
-        const auto request = ifVisible(storage::requests::findForUpdate(tx, requestId), call.actor);
+        auto request = ifVisible(storage::requests::findForUpdate(tx, requestId), call.actor);
         if (!request)
             return failure(request);
-        const auto author = storage::comments::overwrite(tx, requestId, part, commentId,
+        // Every member of a set of changes shows the rejection, but only one stores it.
+        const storage::RequestViewer viewer = viewerOf(call.actor);
+        const auto set = part == domain::TextPart::Rejection && domain::isInSetOfChanges(*request)
+                             ? addSetState(tx, *request, &viewer)
+                             : std::nullopt;
+        const QUuid holderId = set && set->rejection ? set->rejection->memberId : requestId;
+        const auto author = storage::comments::overwrite(tx, holderId, part, commentId,
                                                          u"[Removed by an administrator]"_s);
         if (!author)
             return commentId ? notFound(u"comment")
@@ -112,7 +119,7 @@ Result<void> RequestComments::redact(const domain::CallContext &call, const QUui
         QJsonObject metadata{{u"text"_s, domain::toName(part)}};
         if (commentId)
             metadata.insert(u"comment_id"_s, core::toText(*commentId));
-        return Audited<bool>(true, requestEvent(action, requestId, metadata));
+        return Audited<bool>(true, requestEvent(action, holderId, metadata));
     });
     return done ? Result<void>() : Result<void>(failure(done));
 }

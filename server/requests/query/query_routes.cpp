@@ -40,7 +40,8 @@ storage::RequestFilter requestFilterFrom(const Request &request)
             .decidedByMe = orRefuse(flagQuery(request, names::decidedByMe)),
             .awaitsMe = orRefuse(flagQuery(request, names::awaitsMe)),
             .mayUseEmergency = orRefuse(flagQuery(request, names::mayUseEmergency)),
-            .words = search.simplified().split(u' ', Qt::SkipEmptyParts)};
+            .words = search.simplified().split(u' ', Qt::SkipEmptyParts),
+            .foldsSets = orRefuse(flagQuery(request, names::foldSets))};
 }
 
 } // namespace
@@ -57,7 +58,7 @@ void addRequestQueryRoutes(Routes &routes, const services::RequestQuery &query,
               names::mayDecide, names::runningAccess, names::withReviews, names::toReview,
               names::secretId,  names::open,          names::decidedByMe, names::mayUseEmergency,
               names::awaitsMe,  names::search,        names::withSummary, names::limit,
-              names::cursor,    names::setId}},
+              names::cursor,    names::setId,         names::foldSets}},
         [&](const Request &request) {
             const auto filter = requestFilterFrom(request);
             const bool withSummary = orRefuse(flagQuery(request, names::withSummary));

@@ -2,6 +2,7 @@
 
 #include "server/inventory/automatic_discovery.h"
 #include "server/platform/common/not_found.h"
+#include "server/platform/memory/batch_size.h"
 #include "server/policies/policy_voters.h"
 #include "server/projects/secret_name_repository.h"
 #include "server/requests/decide/approval_rules.h"
@@ -15,6 +16,7 @@
 #include "server/requests/query/new_secret_warnings.h"
 #include "server/requests/query/patch_outcome.h"
 #include "server/requests/query/request_event_repository.h"
+#include "server/requests/query/request_search.h"
 #include "server/requests/query/request_sentences.h"
 #include "server/requests/query/summary_rules.h"
 #include "server/requests/request_permissions.h"
@@ -22,6 +24,7 @@
 #include "server/requests/request_visibility.h"
 #include "server/requests/sets/newer_values_in_set.h"
 #include "server/requests/sets/set_rules.h"
+#include "server/requests/sets/set_sentences.h"
 #include "server/requests/sets/set_state.h"
 #include "server/requests/submit/undo_permission.h"
 #include "server/requests/values/asked_value_rules.h"
@@ -37,6 +40,7 @@
 
 #include <algorithm>
 #include <array>
+#include <ranges>
 
 namespace sb::services {
 
@@ -97,16 +101,18 @@ QString codeOfMissingAbility(const api::AccessRequest &request)
     return request.undoesId ? u"no_undoing_agent"_s : u"no_removing_agent"_s;
 }
 
-void addSummaries(Transaction &tx, const domain::Caller &caller, const ValueChecker &checker,
-                  std::vector<api::AccessRequest> &requests)
+/// Loads what the summaries of listed requests depend on, and calls `visit` with each request and
+/// its most complete version.
+template <typename Visit>
+void forEachWithWarnings(Transaction &tx, const domain::Caller &caller, const ValueChecker &checker,
+                         std::vector<api::AccessRequest> &requests, Visit visit)
 {
     auto opened = storage::requests::openListed(tx, requests);
     addColleagueComments(tx, caller, requests);
-    const core::Timestamp now = core::SystemClock().now();
     std::vector<const AccessRequest *> open;
     for (const storage::OpenedRequest &one : std::as_const(opened))
         open.push_back(&one.request);
-    const auto valueChecks = checker.resultsFor(tx, caller, open, now);
+    const auto valueChecks = checker.resultsFor(tx, caller, open, core::SystemClock().now());
     for (api::AccessRequest &request : requests) {
         if (valueChecks.contains(request.id))
             request.valueChecks = valueChecks.value(request.id);
@@ -116,10 +122,55 @@ void addSummaries(Transaction &tx, const domain::Caller &caller, const ValueChec
             more->request.colleagueComment = request.colleagueComment;
             more->request.waitsForSet = request.waitsForSet;
             more->request.valueChecks = request.valueChecks;
+            more->request.mayDecide = request.mayDecide;
         }
-        request.databaseAccessText = domain::databaseAccessText(request);
-        request.summary = domain::summaryOf(more == opened.end() ? request : more->request, now);
+        visit(request, more == opened.end() ? request : more->request);
     }
+}
+
+void addSummaries(Transaction &tx, const domain::Caller &caller, const ValueChecker &checker,
+                  std::vector<api::AccessRequest> &requests)
+{
+    const core::Timestamp now = core::SystemClock().now();
+    QList<QUuid> withUsers;
+    for (const api::AccessRequest &request : requests) {
+        if (domain::createsDatabaseUser(request) && !request.isPending())
+            withUsers.append(request.id);
+    }
+    const QSet<QUuid> unremoved = storage::database_users::withUnremovedUser(tx, withUsers);
+    forEachWithWarnings(tx, caller, checker, requests,
+                        [&](api::AccessRequest &request, const api::AccessRequest &complete) {
+                            request.databaseAccessText = domain::databaseAccessText(request);
+                            request.summary = domain::summaryOf(complete, now);
+                            if (unremoved.contains(request.id))
+                                domain::addUnremovedUserTag(*request.summary);
+                        });
+}
+
+/// Summarizes the visible members of each set. Only `batchSize` members are in memory at a time.
+QHash<QUuid, domain::SetSummary> summarizeSets(Transaction &tx, const domain::Caller &caller,
+                                               const ValueChecker &checker,
+                                               const QHash<QUuid, domain::StoredSet> &sets,
+                                               int batchSize)
+{
+    QHash<QUuid, domain::SetSummary> summaries;
+    std::vector<QUuid> ids;
+    for (const domain::StoredSet &set : sets)
+        ids.append_range(set.members | std::views::transform(&domain::SetMember::id));
+    if (ids.empty())
+        return summaries;
+    const storage::RequestViewer viewer = viewerOf(caller);
+    const auto visible = storage::requests::visibleAmong(tx, {ids.begin(), ids.end()}, viewer);
+    std::erase_if(ids, [&](const QUuid &id) { return !visible.contains(id); });
+    const core::Timestamp now = core::SystemClock().now();
+    for (const auto batch : ids | std::views::chunk(batchSize)) {
+        auto members = storage::requests::listByIds(tx, viewer, {batch.begin(), batch.end()});
+        forEachWithWarnings(tx, caller, checker, members,
+                            [&](const api::AccessRequest &, const api::AccessRequest &member) {
+                                summaries[member.setId.value()].add(member, now);
+                            });
+    }
+    return summaries;
 }
 
 /// Describes how the request differs from the one it corrects. Even the list of differences reveals
@@ -152,6 +203,21 @@ storage::RequestFilter withSecretNamesParsed(Transaction &tx, storage::RequestFi
     return filter;
 }
 
+/// Turns a search for a request's ID into a filter by ID, which finds requests of any age. A short
+/// ID can also be an ordinary word, so this only happens if a request has that ID.
+storage::RequestFilter withIdParsed(Transaction &tx, const storage::RequestViewer &viewer,
+                                    const storage::RequestFilter &filter)
+{
+    constexpr qsizetype shortIdLength = 8;
+    if (filter.ids || filter.words.size() != 1 || filter.words.front().size() < shortIdLength)
+        return filter;
+    storage::RequestFilter byId = filter;
+    byId.ids = core::uuidsBeginningWith(byId.words.takeFirst());
+    const bool isId =
+        byId.ids && !storage::searchRequests(tx, viewer, byId, {.limit = 1}).items.empty();
+    return isId ? byId : filter;
+}
+
 /// Marks the request that this one undoes as hidden if the caller may not see it, so that clients
 /// don't link to it. That can happen because people can undo a delete without being allowed to see
 /// it.
@@ -171,6 +237,11 @@ void addDatabaseUsers(Transaction &tx, const domain::Caller &caller, AccessReque
     const QUuid accessId = request.accessRequestId.value_or(request.id);
     domain::describeDatabaseUsers(request, storage::database_users::listByAccess(tx, accessId),
                                   caller);
+    if (std::ranges::any_of(request.databaseUsers, [&](const api::DatabaseUser &user) {
+            return user.state == api::DatabaseUserState::NotRemoved &&
+                   (request.id == accessId || request.id == user.requestId);
+        }))
+        domain::addUnremovedUserTag(request.summary.value());
 }
 
 /// Marks a timed access as paused if its secret was deleted. The access still counts as running, so
@@ -253,18 +324,29 @@ Result<domain::Page<api::AccessRequest>> RequestQuery::list(const domain::CallCo
                                                             bool withSummary) const
 {
     return m_unitOfWork.read([&](Transaction &tx) -> Result<domain::Page<api::AccessRequest>> {
-        auto found = storage::requests::list(tx, viewerOf(call.actor),
-                                             withSecretNamesParsed(tx, filter), page, withSummary);
+        const storage::RequestViewer viewer = viewerOf(call.actor);
+        auto found = storage::requests::list(
+            tx, viewer, withSecretNamesParsed(tx, withIdParsed(tx, viewer, filter)), page,
+            withSummary);
         std::vector<api::AccessRequest *> items;
         items.reserve(found.items.size());
         for (api::AccessRequest &request : found.items)
             items.push_back(&request);
-        const auto sets = addSetStates(tx, items);
+        const auto sets = addSetStates(tx, items, &viewer);
         if (withSummary)
             addSummaries(tx, call.actor, m_checker, found.items);
         if (withSummary && filter.setId && !found.items.empty())
             addMemberDetails(tx, call.actor, sets.value(*filter.setId), found.items);
+        // Load no more members at once than the page has rows, because the caller lowers that limit
+        // if the rows are too large.
+        const bool summarizesSets = withSummary && filter.foldsSets;
+        const auto summaries =
+            summarizesSets ? summarizeSets(tx, call.actor, m_checker, sets,
+                                           std::max(page.limit, memory::BatchLimit::minRows))
+                           : QHash<QUuid, domain::SetSummary>();
         for (api::AccessRequest &request : found.items) {
+            if (summarizesSets && request.set)
+                request.summary = summaries.value(request.set->id).describe(request);
             markGroups(call.actor, request);
             domain::hideUndo(call.actor, request);
         }
@@ -278,7 +360,8 @@ Result<AccessRequest> RequestQuery::details(Transaction &tx, const domain::CallC
     auto opened = storage::requests::open(tx, id, extras);
     if (!opened || !mayRead(tx, call.actor, opened->request))
         return notVisible(u"request");
-    const auto set = addSetState(tx, opened->request);
+    const storage::RequestViewer viewer = viewerOf(call.actor);
+    const auto set = addSetState(tx, opened->request, &viewer);
     if (extras != storage::RequestExtras::ForRequester)
         markNewerValuesInSet(tx, {&*opened});
     return describe(tx, call.actor, std::move(*opened), set ? &*set : nullptr, extras);
@@ -303,8 +386,10 @@ AccessRequest RequestQuery::describe(Transaction &tx, const domain::Caller &call
     // for warnings.
     addColleagueComments(tx, caller, std::vector<api::AccessRequest *>{&opened.request});
     AccessRequest request = complete(std::move(opened), caller);
-    if (set)
+    if (set) {
         domain::adjustActions(request, *set, caller);
+        domain::explainRejection(request, *set);
+    }
     // Skip this during submission, when the audit event that lists the kept keys hasn't been
     // written yet.
     if (extras != storage::RequestExtras::ForRequester)

@@ -2,6 +2,7 @@
 
 #include "server/platform/common/scope_match.h"
 #include "server/platform/database/conditions.h"
+#include "server/platform/database/id_array.h"
 #include "server/platform/database/json_text.h"
 #include "server/platform/database/search_patterns.h"
 #include "server/requests/values/secret_wrap_repository.h"
@@ -9,6 +10,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <ranges>
 
 #include <QJsonObject>
 
@@ -40,6 +42,10 @@ struct Reach
     bool mayReview = false;
     /// Checks each row against all of the viewer's scopes. Used for filters that leave few rows.
     bool checksEachRow = false;
+    /// With `decidedByMe`: finds the reviews that the viewer has closed, instead of their votes.
+    bool findsOwnReviews = false;
+    /// Further conditions on the rows to scan.
+    Conditions more = {};
 
     [[nodiscard]] bool isNarrow() const { return filter.projectId || refPrefix || clusterName; }
 };
@@ -56,6 +62,10 @@ struct Candidate
 /// The number of requests that a word search scans per page. It is limited because no index helps
 /// with words.
 constexpr int maxSearched = 2000;
+
+/// The most set members that one page of folded sets stands for, since each of them has to be
+/// summarized. A page of the default size always fits.
+constexpr int maxFoldedMembers = 100 * api::maxSetSize;
 
 /// Restricts a member of the filter. Returns false if no row can match both values.
 template <typename T> bool narrow(std::optional<T> &member, const T &wanted)
@@ -229,6 +239,8 @@ Conditions candidatesOf(const RequestViewer &viewer, const Reach &reach, bool is
 {
     const RequestFilter &filter = reach.filter;
     Conditions all = conditionsOf(reach);
+    if (reach.more.sql != Conditions().sql)
+        all.add(reach.more.sql, reach.more.values);
     if (filter.decidedByMe)
         all.add(u"own.request_id = r.id AND own.approver_id = ?"_s, {viewer.userId});
     // PostgreSQL doesn't know the roles at planning time, and a role that all approvers share
@@ -298,6 +310,18 @@ Conditions matchesOf(const RequestViewer &viewer, const RequestFilter &filter)
     return all;
 }
 
+/// Returns the two columns that a search is sorted by.
+QString orderOf(const RequestFilter &filter)
+{
+    return filter.decidedByMe ? u"own.created_at, own.request_id"_s : u"r.created_at, r.id"_s;
+}
+
+/// The closed reviews, with the columns of a vote. If the reviewer also voted, their vote already
+/// lists the request.
+const QString reviewsAsVotes = uR"((
+    SELECT e.request_id, e.reviewer_id AS approver_id, e.reviewed_at AS created_at FROM emergencies e
+    WHERE NOT EXISTS (SELECT FROM approvals a WHERE a.request_id = e.request_id AND a.approver_id = e.reviewer_id)))"_s;
+
 /// Searches one `Reach`, scanning no more than `most` requests.
 std::vector<Candidate> search(Transaction &tx, const RequestViewer &viewer, const Reach &reach,
                               const domain::PageRequest &page, int most)
@@ -311,10 +335,10 @@ std::vector<Candidate> search(Transaction &tx, const RequestViewer &viewer, cons
         LIMIT ?)"_s;
 
     const RequestFilter &filter = reach.filter;
-    const QString order =
-        filter.decidedByMe ? u"own.created_at, own.request_id"_s : u"r.created_at, r.id"_s;
-    QString tables =
-        filter.decidedByMe ? u"access_requests r, approvals own"_s : u"access_requests r"_s;
+    const QString order = orderOf(filter);
+    QString tables = u"access_requests r"_s;
+    if (filter.decidedByMe)
+        tables += u", %1 own"_s.arg(reach.findsOwnReviews ? reviewsAsVotes : u"approvals"_s);
     // An inbox has no scan limit, and the subquery hides that from the planner. Otherwise, it would
     // sort all pending requests instead of following an index.
     const QString limit = filter.mayDecide ? u"(SELECT ?::bigint)"_s : u"?"_s;
@@ -369,17 +393,15 @@ bool isNewer(const domain::PageCursor &left, const domain::PageCursor &right)
 
 /// Merges the searches' results into a page. The page ends when it is full, or at the point where
 /// one of the searches stopped scanning.
-domain::Page<QUuid> pageOfCandidates(std::vector<Candidate> found, int limit)
+domain::Page<domain::PageCursor> pageOfCandidates(std::vector<Candidate> found, int limit)
 {
     std::ranges::sort(found, isNewer, &Candidate::place);
-    domain::Page<QUuid> page;
-    std::optional<domain::PageCursor> lastTaken;
+    domain::Page<domain::PageCursor> page;
     for (const Candidate &one : found) {
-        if (one.isMatch && one.place != lastTaken) {
+        if (one.isMatch && (page.items.empty() || one.place != page.items.back())) {
             if (std::ssize(page.items) == limit)
-                return {.items = page.items, .next = lastTaken};
-            page.items.push_back(one.place.id);
-            lastTaken = one.place;
+                return {.items = page.items, .next = page.items.back()};
+            page.items.push_back(one.place);
         }
         if (one.isLast)
             return {.items = page.items, .next = one.place};
@@ -387,12 +409,118 @@ domain::Page<QUuid> pageOfCandidates(std::vector<Candidate> found, int limit)
     return page;
 }
 
-} // namespace
-
-domain::Page<QUuid> searchRequests(Transaction &tx, const RequestViewer &viewer,
-                                   const RequestFilter &filter, const domain::PageRequest &page)
+/// Returns the positions of a page of requests that are in any of the `reaches`, and that also meet
+/// the conditions in `more`.
+domain::Page<domain::PageCursor> searchAll(Transaction &tx, const RequestViewer &viewer,
+                                           const std::vector<Reach> &reaches,
+                                           const domain::PageRequest &page,
+                                           const Conditions &more = {})
 {
     std::vector<Candidate> found;
+    for (Reach reach : reaches) {
+        reach.more = more;
+        // A word search splits its scan limit evenly among the entries in `reaches`.
+        const int share =
+            reach.filter.words.isEmpty() ? 0 : maxSearched / static_cast<int>(reaches.size());
+        // Scan at least one row more than requested, to detect a next page. An inbox has no scan
+        // limit, so that a short inbox page is always the last one.
+        const int most = reach.filter.mayDecide ? std::numeric_limits<int>::max()
+                                                : std::max(share, page.limit + 1);
+        found.append_range(search(tx, viewer, reach, page, most));
+    }
+    return pageOfCandidates(std::move(found), page.limit);
+}
+
+struct Membership
+{
+    QUuid setId = {};
+    int setSize = 0;
+};
+
+/// Returns the sets of those requests that are in one, by request ID.
+QHash<QUuid, Membership> membershipsOf(Transaction &tx,
+                                       const std::vector<domain::PageCursor> &requests)
+{
+    static const QString listSets = uR"(
+        SELECT id, set_id, set_size FROM access_requests WHERE id = ANY ((SELECT ?::uuid[])::uuid[]) AND (set_id IS NULL) IS FALSE)"_s;
+
+    QHash<QUuid, Membership> found;
+    if (requests.empty())
+        return found;
+    for (const Row &row :
+         tx.query(listSets, {arrayOf(requests | std::views::transform(&domain::PageCursor::id))}))
+        found.insert(row.uuid("id"_L1), {.setId = row.uuid("set_id"_L1),
+                                         .setSize = static_cast<int>(row.integer("set_size"_L1))});
+    return found;
+}
+
+/// Returns those of the sets that an earlier page has listed, because they have a matching member
+/// at or before the cursor `after`.
+QSet<QUuid> setsListedBefore(Transaction &tx, const RequestViewer &viewer,
+                             const std::vector<Reach> &reaches, const domain::PageCursor &after,
+                             const QHash<QUuid, Membership> &members)
+{
+    QSet<QUuid> sets;
+    for (const Membership &member : members)
+        sets.insert(member.setId);
+    if (sets.isEmpty())
+        return sets;
+    Conditions earlier;
+    earlier.add(
+        u"r.id = ANY (ARRAY(SELECT id FROM access_requests WHERE set_id = ANY (?::uuid[])))"_s,
+        {arrayOf(sets)});
+    earlier.add(u"((%1) >= (sb_ts(?), ?::uuid)) IS TRUE"_s.arg(orderOf(reaches.front().filter)),
+                {after.time, after.id});
+    const domain::PageRequest all{.limit = std::numeric_limits<int>::max() - 1};
+    QSet<QUuid> listed;
+    for (const Membership &member :
+         membershipsOf(tx, searchAll(tx, viewer, reaches, all, earlier).items))
+        listed.insert(member.setId);
+    return listed;
+}
+
+/// Like searchAll(), but keeps only the first match of each set. Searches in growing steps until
+/// the page is full, and skips the sets that it has already seen.
+domain::Page<domain::PageCursor> searchFolded(Transaction &tx, const RequestViewer &viewer,
+                                              const std::vector<Reach> &reaches,
+                                              const domain::PageRequest &page)
+{
+    constexpr int maxStep = 1000;
+    domain::Page<domain::PageCursor> folded;
+    QSet<QUuid> seen;
+    int memberCount = 0;
+    for (domain::PageRequest step = page;; step.limit = std::min(2 * step.limit, maxStep)) {
+        Conditions unseen;
+        if (!seen.isEmpty())
+            unseen.add(u"(r.set_id = ANY (?::uuid[])) IS NOT TRUE"_s, {arrayOf(seen)});
+        const auto found = searchAll(tx, viewer, reaches, step, unseen);
+        const auto members = membershipsOf(tx, found.items);
+        if (page.after)
+            seen += setsListedBefore(tx, viewer, reaches, *page.after, members);
+        for (const domain::PageCursor &place : found.items) {
+            const Membership member = members.value(place.id);
+            if (seen.contains(member.setId))
+                continue;
+            memberCount += member.setSize;
+            if (std::ssize(folded.items) == page.limit || memberCount > maxFoldedMembers)
+                return {.items = folded.items, .next = folded.items.back()};
+            folded.items.push_back(place);
+            if (!member.setId.isNull())
+                seen.insert(member.setId);
+        }
+        // A short step means that a search has reached its scan limit. If the step was full and had
+        // no sets, its next match belongs to the next page.
+        const bool isComplete = members.isEmpty() && std::ssize(folded.items) == page.limit;
+        if (!found.next || std::ssize(found.items) < step.limit || isComplete)
+            return {.items = folded.items, .next = found.next};
+        step.after = found.next;
+    }
+}
+
+/// Splits the filter into the searches that together find all its matches.
+std::vector<Reach> searchesFor(Transaction &tx, const RequestViewer &viewer,
+                               const RequestFilter &filter)
+{
     std::vector<Reach> reaches =
         filter.mayUseEmergency ? reachesInEmergency(tx, viewer, filter) : reachesOf(viewer, filter);
     if (filter.mayDecide && filter.withReviews && viewer.canVote) {
@@ -400,8 +528,21 @@ domain::Page<QUuid> searchRequests(Transaction &tx, const RequestViewer &viewer,
         reviews.filter.mayDecide = false;
         reviews.filter.toReview = true;
     }
-    if (filter.secretId)
-        reaches = forEachRowOf(tx, *filter.secretId, reaches);
+    if (filter.decidedByMe) {
+        for (Reach reviews : std::vector(reaches)) {
+            reviews.findsOwnReviews = true;
+            reaches.push_back(std::move(reviews));
+        }
+    }
+    return filter.secretId ? forEachRowOf(tx, *filter.secretId, reaches) : reaches;
+}
+
+} // namespace
+
+domain::Page<QUuid> searchRequests(Transaction &tx, const RequestViewer &viewer,
+                                   const RequestFilter &filter, const domain::PageRequest &page)
+{
+    const std::vector<Reach> reaches = searchesFor(tx, viewer, filter);
     if (reaches.empty())
         return {};
     // Don't force a custom plan for an inbox. Every open inbox repeats its search, and planning
@@ -409,20 +550,14 @@ domain::Page<QUuid> searchRequests(Transaction &tx, const RequestViewer &viewer,
     // worse than a custom one.
     if (!filter.mayDecide)
         tx.planForTheseValues();
-    for (const Reach &reach : reaches) {
-        // A word search splits its scan limit evenly among the entries in `reaches`.
-        const int share =
-            filter.words.isEmpty() ? 0 : maxSearched / static_cast<int>(reaches.size());
-        // Scan at least one row more than requested, to detect a next page. An inbox has no scan
-        // limit, so that a short inbox page is always the last one.
-        const int most = reach.filter.mayDecide ? std::numeric_limits<int>::max()
-                                                : std::max(share, page.limit + 1);
-        found.append_range(search(tx, viewer, reach, page, most));
-    }
+    const auto found = filter.foldsSets ? searchFolded(tx, viewer, reaches, page)
+                                        : searchAll(tx, viewer, reaches, page);
     // Reuse plans from here on: planning the statements that read the rows would take as long as
     // running them.
     tx.planOnce();
-    return pageOfCandidates(std::move(found), page.limit);
+    return {.items = found.items | std::views::transform(&domain::PageCursor::id) |
+                     std::ranges::to<std::vector>(),
+            .next = found.next};
 }
 
 std::vector<RequestCount> countRequests(Transaction &tx, const RequestViewer &viewer,

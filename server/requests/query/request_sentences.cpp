@@ -13,6 +13,7 @@
 #include "shared/api/request_warnings.h"
 #include "shared/api/typed_input.h"
 #include "shared/core/person_text.h"
+#include "shared/core/quoted_list.h"
 #include "shared/core/wording.h"
 #include "shared/model/request_warning.h"
 
@@ -146,8 +147,6 @@ QString pendingText(const api::AccessRequest &request, SentenceReader reader)
     if (request.lacksValues())
         return u"Waiting for a value from %1."_s.arg(
             withDoubledBraces(api::missingSuppliers(request.askedValues)));
-    if (request.set && !request.set->isFull())
-        return request.set->progressText;
     QString text = missingApprovalsText(request);
     if (request.waitsForSet.value_or(false))
         text = request.requiredApprovals == 0 ? u"This request needs no approval."_s
@@ -221,6 +220,49 @@ QString revealOfUserText(const api::AccessRequest &request, SentenceReader reade
         timePlaceholder(*request.valuesExpireAt));
 }
 
+/// Returns e.g. `An agent read 2 of 3 values from version 7. The key “C” does not exist.`
+QString valuesReadText(const api::AccessRequest &request)
+{
+    QStringList absent;
+    if (request.keyChanges && request.keyChanges->isResult) {
+        for (const api::KeyChange &key : request.keyChanges->keys) {
+            if (key.state == api::KeyState::Absent)
+                absent.append(key.keyName);
+        }
+    }
+    const bool hasVersion = !request.versionRead.isEmpty() &&
+                            api::factsOf(request.targetProviderType).hasReadableVersions;
+    const QString version =
+        hasVersion ? QString(u" from version "_s + withDoubledBraces(request.versionRead))
+                   : QString();
+    if (absent.isEmpty() || request.targetKeys.isEmpty())
+        return u"An agent read %1%2."_s.arg(valueCountText(request), version);
+    return u"An agent read %1 of %2%3. "_s.arg(
+               QString::number(request.targetKeys.size() - absent.size()), valueCountText(request),
+               version) +
+           (absent.size() == 1 ? u"The key %1 does not exist."_s : u"The keys %1 do not exist."_s)
+               .arg(withDoubledBraces(core::quotedList(absent)));
+}
+
+/// Describes how the values of an executed read can still be revealed.
+QString revealText(const api::AccessRequest &request, SentenceReader reader)
+{
+    const bool isRunning = request.accessIsRunning.value_or(false);
+    if (!request.valuesExpireAt)
+        return isRunning
+                   ? u"Until access ends, the values can be revealed again without another approval."_s
+                   : u"There are no values left to reveal."_s;
+    const QString who = reader.isRequester ? u"You"_s : requesterText(request);
+    const QString until = timePlaceholder(*request.valuesExpireAt);
+    if (isRunning)
+        return u"%1 can reveal the values until %2, and read them again as long as access lasts."_s
+            .arg(who, until);
+    if (request.accessSeconds && !request.accessEndsAt)
+        return u"%1 can reveal the values until %2. The first reveal starts access for %3."_s.arg(
+            who, until, api::accessLengthText(*request.accessSeconds));
+    return u"%1 can reveal each value once, until %2."_s.arg(who, until);
+}
+
 QString executedText(const api::AccessRequest &request, SentenceReader reader)
 {
     if (request.isPatch()) {
@@ -231,20 +273,7 @@ QString executedText(const api::AccessRequest &request, SentenceReader reader)
     }
     if (createsDatabaseUser(request))
         return u"A temporary database user was created."_s + revealOfUserText(request, reader);
-    const bool hasVersion = !request.versionRead.isEmpty() &&
-                            api::factsOf(request.targetProviderType).hasReadableVersions;
-    const QString done = u"An agent read %1%2. "_s.arg(
-        valueCountText(request),
-        hasVersion ? QString(u" from version "_s + withDoubledBraces(request.versionRead))
-                   : QString());
-    if (request.valuesExpireAt)
-        return done + u"%1 can reveal each value once, until %2."_s.arg(
-                          reader.isRequester ? u"You"_s : requesterText(request),
-                          timePlaceholder(*request.valuesExpireAt));
-    if (request.accessIsRunning.value_or(false))
-        return done +
-               u"Until access ends, the values can be revealed again without another approval."_s;
-    return done + u"There are no values left to reveal."_s;
+    return valuesReadText(request) + u' ' + revealText(request, reader);
 }
 
 QString rejectedText(const api::AccessRequest &request)

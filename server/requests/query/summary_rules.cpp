@@ -1,6 +1,7 @@
 #include "server/requests/query/summary_rules.h"
 
 #include "server/platform/common/sentence_text.h"
+#include "server/requests/decide/similar_requests.h"
 #include "server/requests/query/patch_outcome.h"
 #include "server/requests/values/database_user_rules.h"
 #include "shared/api/access_text.h"
@@ -8,6 +9,7 @@
 #include "shared/api/provider_types.h"
 #include "shared/api/store_rules.h"
 #include "shared/core/person_text.h"
+#include "shared/core/wording.h"
 #include "shared/model/request_warning.h"
 
 #include <algorithm>
@@ -79,6 +81,59 @@ bool readsSingleValue(const api::AccessRequest &request)
            api::factsOf(request.targetProviderType).hasValueKey;
 }
 
+const QString reviewedEmergencyTag = u"emergency"_s;
+const QString openEmergencyTag = u"emergency to review"_s;
+const QString waitsForSetTag = u"waiting for its set"_s;
+
+bool isUnfinished(const api::AccessRequest &request)
+{
+    return request.isPending() || request.status == api::RequestStatus::Approved;
+}
+
+qsizetype countNewKeys(const api::AccessRequest &request)
+{
+    if (!request.keyChanges || !isUnfinished(request))
+        return 0;
+    return std::ranges::count_if(request.keyChanges->keys, [](const api::KeyChange &key) {
+        return key.state == api::KeyState::New;
+    });
+}
+
+QString newKeysTag(qsizetype count)
+{
+    return count == 1 ? u"new key"_s : u"%1 new keys"_s.arg(count);
+}
+
+/// Puts the most severe tags first, because clients that run out of room hide the last ones.
+void sortBySeverity(std::vector<api::RequestTag> &tags)
+{
+    std::ranges::stable_sort(tags, {}, [](const api::RequestTag &tag) {
+        return tag.level == dangerLevel ? 0 : tag.level == warningLevel ? 1 : 2;
+    });
+}
+
+/// Returns the folder that contains all the secrets, with its trailing slash, or an empty string.
+QString commonFolderOf(const QStringList &names)
+{
+    QString folder = names.value(0);
+    for (const QString &name : names)
+        folder.truncate(std::ranges::mismatch(std::as_const(folder), name).in1 - folder.cbegin());
+    folder.truncate(folder.lastIndexOf(u'/') + 1);
+    // A slash before the colon belongs to the store, as in `vault/eu:app`.
+    const bool endsInStore = !folder.contains(u':') && names.value(0).contains(u':');
+    return endsInStore || folder == u"/"_s ? QString() : folder;
+}
+
+/// Returns e.g. `a, b, c and 9 more`.
+QString firstNamesText(const QStringList &names, qsizetype total)
+{
+    constexpr qsizetype maxNames = 3;
+    QStringList shown = names.mid(0, maxNames);
+    if (const qsizetype more = total - shown.size(); more > 0)
+        shown.append(u"%1 more"_s.arg(more));
+    return core::enumeration(shown);
+}
+
 std::vector<api::RequestTag> tagsOf(const api::AccessRequest &request, core::Timestamp now)
 {
     std::vector<api::RequestTag> tags;
@@ -87,14 +142,14 @@ std::vector<api::RequestTag> tagsOf(const api::AccessRequest &request, core::Tim
         if (holds && !std::ranges::contains(tags, text, &api::RequestTag::text))
             tags.push_back({.text = text, .level = level, .code = code});
     };
-    add(request.isToReview(), u"emergency to review"_s, dangerLevel);
+    add(request.isToReview(), openEmergencyTag, dangerLevel);
     add(request.isUrgent, u"urgent"_s, warningLevel);
     add(!request.outcome.isEmpty() && request.outcome == unknownOutcome, u"outcome unknown"_s,
         dangerLevel);
     add(!request.rolloutFailure.isEmpty(), u"rollout failed"_s, dangerLevel, u"rollout_failed"_s);
     add(request.colleagueComment.has_value(), u"comment"_s, warningLevel, u"comment"_s);
     add(request.hasValueProblem(), u"value problem"_s, warningLevel, u"value_problem"_s);
-    add(request.emergency && !request.isToReview(), u"emergency"_s, infoLevel);
+    add(request.emergency && !request.isToReview(), reviewedEmergencyTag, infoLevel);
     add(request.deletesOrRestores(), nounOfPatch(request), warningLevel);
     add(hasDeletedOtherVersion(request), u"different version"_s, dangerLevel);
     add(request.undoesId && !request.restoresSecret, u"undo"_s, warningLevel);
@@ -106,17 +161,13 @@ std::vector<api::RequestTag> tagsOf(const api::AccessRequest &request, core::Tim
         u"all keys"_s, warningLevel);
     if (request.accessSeconds)
         add(true, u"access for "_s + api::accessLengthText(*request.accessSeconds), warningLevel);
-    if (!request.isPending() && request.status != api::RequestStatus::Approved)
+    if (!isUnfinished(request))
         return tags;
-    if (request.keyChanges) {
-        const auto added = std::ranges::count_if(request.keyChanges->keys, [](const auto &key) {
-            return key.state == api::KeyState::New;
-        });
-        add(added > 0, added == 1 ? u"new key"_s : u"%1 new keys"_s.arg(added), infoLevel);
-    }
+    const qsizetype newKeys = countNewKeys(request);
+    add(newKeys > 0, newKeysTag(newKeys), infoLevel);
     add(api::waitsUntil(request, now).has_value(), u"later"_s, infoLevel, u"later"_s);
     add(request.lacksValues(), u"waiting for a value"_s, infoLevel);
-    add(request.waitsForSet.value_or(false), u"waiting for its set"_s, infoLevel);
+    add(request.waitsForSet.value_or(false), waitsForSetTag, infoLevel);
     for (const ShortWarning &one : shortWarnings) {
         if (request.warnings.contains(one.code))
             add(true, one.text.toString(), model::warningLevel(one.code.toString()));
@@ -222,10 +273,59 @@ api::RequestSummary summaryOf(const api::AccessRequest &request, core::Timestamp
         summary.tags.insert(
             summary.tags.begin(),
             {.text = u"Production"_s, .level = warningLevel, .code = u"production"_s});
-    // Put the most severe tags first, because clients that run out of room hide the last ones.
-    std::ranges::stable_sort(summary.tags, {}, [](const api::RequestTag &tag) {
-        return tag.level == dangerLevel ? 0 : tag.level == warningLevel ? 1 : 2;
-    });
+    sortBySeverity(summary.tags);
+    if (request.isPending() && request.mayDecide)
+        summary.similarityKey = similarityKeyOf(request);
+    return summary;
+}
+
+void addUnremovedUserTag(api::RequestSummary &summary)
+{
+    summary.tags.insert(summary.tags.begin(),
+                        {.text = u"user not removed"_s, .level = dangerLevel});
+}
+
+void SetSummary::add(const api::AccessRequest &member, core::Timestamp now)
+{
+    const api::RequestSummary own = summaryOf(member, now);
+    const qsizetype newKeys = countNewKeys(member);
+    m_names.append(own.place);
+    m_newKeys += newKeys;
+    m_urgency = std::max(m_urgency, own.urgency);
+    for (const api::RequestTag &tag : own.tags) {
+        if (tag.text != waitsForSetTag && tag.text != newKeysTag(newKeys) &&
+            !std::ranges::contains(m_tags, tag))
+            m_tags.push_back(tag);
+    }
+}
+
+api::RequestSummary SetSummary::describe(const api::AccessRequest &entry) const
+{
+    const api::RequestSet &set = entry.set.value();
+    // Hidden members may be anywhere, so only name a folder if there are none.
+    const QString folder =
+        m_names.size() == set.counts.total() ? commonFolderOf(m_names) : QString();
+    // The reader may be able to see only a request that a correction has replaced.
+    const QStringList names = m_names.isEmpty() ? QStringList{entry.shownName()} : m_names;
+    api::RequestSummary summary{
+        .action = set.action,
+        .place = folder.isEmpty() ? firstNamesText(names, set.counts.total()) : folder,
+        .urgency = m_urgency};
+    summary.sentence =
+        u"%1 %2 to %3%4 %5."_s.arg(shortName(entry.requesterName, entry.requesterEmail),
+                                   set.counts.pending > 0 ? u"wants"_s : u"requested"_s, set.action,
+                                   folder.isEmpty() ? u":"_s : u" in"_s, summary.place);
+    std::vector<api::RequestTag> tags = m_tags;
+    if (m_newKeys > 0)
+        tags.push_back({.text = newKeysTag(m_newKeys), .level = infoLevel});
+    sortBySeverity(tags);
+    const auto has = [&](const QString &text) {
+        return std::ranges::contains(summary.tags, text, &api::RequestTag::text);
+    };
+    for (const api::RequestTag &tag : tags) {
+        if (!has(tag.text) && !(tag.text == reviewedEmergencyTag && has(openEmergencyTag)))
+            summary.tags.push_back(tag);
+    }
     return summary;
 }
 

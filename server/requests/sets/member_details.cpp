@@ -3,8 +3,10 @@
 #include "server/requests/query/new_secret_warnings.h"
 #include "server/requests/query/request_query.h"
 #include "server/requests/request_permissions.h"
+#include "server/requests/request_visibility.h"
 #include "server/requests/sets/newer_values_in_set.h"
 #include "server/requests/sets/set_rules.h"
+#include "server/requests/sets/set_sentences.h"
 #include "server/requests/sets/set_state.h"
 #include "server/requests/submit/undo_permission.h"
 
@@ -47,8 +49,10 @@ RequestQuery::completeMany(storage::Transaction &tx, const domain::Caller &calle
     requests.reserve(opened.size());
     for (storage::OpenedRequest *one : opened) {
         domain::AccessRequest &request = requests.emplace_back(complete(std::move(*one), caller));
-        if (set)
+        if (set) {
             domain::adjustActions(request, *set, caller);
+            domain::explainRejection(request, *set);
+        }
         request.mayUndo = offersUndo(tx, caller, request);
         addFolderNote(tx, caller, request);
     }
@@ -90,7 +94,8 @@ std::vector<domain::AccessRequest> RequestQuery::detailsOfMany(storage::Transact
     std::ranges::sort(visible, {}, [](const storage::OpenedRequest *one) {
         return std::pair(one->request.createdAt, one->request.id.toRfc4122());
     });
-    const auto sets = addSetStates(tx, described);
+    const storage::RequestViewer viewer = viewerOf(caller);
+    const auto sets = addSetStates(tx, described, &viewer);
     addColleagueComments(tx, caller, described);
     auto requests = completeMany(tx, caller, visible, sets.isEmpty() ? nullptr : &*sets.begin());
     for (domain::AccessRequest &request : requests)

@@ -1,6 +1,8 @@
 #include "server/requests/sets/set_repository.h"
 
 #include "server/platform/database/id_array.h"
+#include "server/platform/database/json_text.h"
+#include "server/requests/access_request_repository.h"
 
 namespace sb::storage {
 
@@ -30,6 +32,24 @@ void lockOpenChanges(Transaction &tx, const QUuid &setId)
             ORDER BY id FOR NO KEY UPDATE) AS locked)"_s;
 
     (void)tx.query(lockMembers, {setId});
+}
+
+/// Runs a statement for those sets that have a member for which `isWanted` is true. Its parameters
+/// are the sets' IDs, followed by those of maySeeWithEmergencyCondition.
+std::vector<Row> queryAs(Transaction &tx, const RequestViewer &viewer, const QString &statement,
+                         const QHash<QUuid, domain::StoredSet> &sets,
+                         bool (*isWanted)(const domain::SetMember &))
+{
+    QList<QUuid> ids;
+    for (const domain::StoredSet &set : sets) {
+        if (std::ranges::any_of(set.members, isWanted))
+            ids.append(set.id);
+    }
+    if (ids.isEmpty())
+        return {};
+    return tx.query(statement,
+                    {arrayOf(ids), viewer.readAll, viewer.userId, jsonText(viewer.approveScopes),
+                     viewer.canUseEmergency, viewer.userId, viewer.userId});
 }
 
 } // namespace
@@ -107,6 +127,50 @@ QHash<QUuid, domain::StoredSet> sets::findMany(Transaction &tx, const QSet<QUuid
              .isOutcomeUnknown = row.flag("is_unknown"_L1)});
     }
     return found;
+}
+
+void sets::addVisibleFacts(Transaction &tx, QHash<QUuid, domain::StoredSet> &sets,
+                           const RequestViewer &viewer)
+{
+    // The reason is never copied to other members, so a redaction only has to remove it once.
+    static const QString listRejections = uR"(
+        SELECT wanted.id AS set_id, vote.*, u.display_name, u.email
+        FROM unnest((SELECT ?::uuid[])) AS wanted (id) CROSS JOIN LATERAL (
+            SELECT min(r.id::text)::uuid AS member_id, min(a.approver_id::text)::uuid AS voter_id, min(r.reject_reason) AS reason, count(*) AS votes
+            FROM sb_set_members(wanted.id) AS r CROSS JOIN LATERAL (
+                SELECT approver_id FROM approvals WHERE request_id = r.id AND decision = 'reject' LIMIT 1) AS a
+            WHERE r.status = 'rejected' AND %1
+            HAVING count(DISTINCT (a.approver_id, r.reject_reason)) = 1) AS vote
+        JOIN users u ON u.id = vote.voter_id)"_s.arg(maySeeWithEmergencyCondition);
+    // No index covers `undoes_id`, so this looks among the open changes of the members' secrets.
+    static const QString listUndos = uR"(
+        WITH written AS MATERIALIZED (
+            SELECT m.id, m.set_id, m.secret_id FROM unnest((SELECT ?::uuid[])) AS wanted (id) CROSS JOIN LATERAL sb_set_members(wanted.id) AS m
+            WHERE m.status = 'executed' AND m.undone_by_id IS NULL)
+        SELECT DISTINCT ON (written.set_id) written.set_id, undo.id
+        FROM unnest(ARRAY(SELECT DISTINCT same_id FROM same_secrets WHERE secret_id = ANY (ARRAY(SELECT DISTINCT secret_id FROM written)))) AS one (id)
+        CROSS JOIN LATERAL (
+            SELECT r.id, r.undoes_id, r.created_at FROM access_requests r
+            WHERE r.secret_id = one.id AND r.type = 'patch' AND r.status IN ('pending', 'approved')
+              AND CASE WHEN r.undoes_id IS NOT NULL AND r.expires_at > now() THEN %1 END OFFSET 0) AS undo
+        JOIN written ON written.id = undo.undoes_id
+        ORDER BY written.set_id, undo.created_at, undo.id)"_s.arg(maySeeWithEmergencyCondition);
+
+    const auto isRejected = [](const domain::SetMember &member) {
+        return member.status == api::RequestStatus::Rejected;
+    };
+    for (const Row &row : queryAs(tx, viewer, listRejections, sets, isRejected))
+        sets[row.uuid("set_id"_L1)].rejection = {.memberId = row.uuid("member_id"_L1),
+                                                 .votes = static_cast<int>(row.integer("votes"_L1)),
+                                                 .voterName = row.text("display_name"_L1),
+                                                 .voterEmail = row.text("email"_L1),
+                                                 .reason = row.text("reason"_L1)};
+    const auto isWritten = [](const domain::SetMember &member) {
+        return member.status == api::RequestStatus::Executed && member.isFetched &&
+               !member.isUndone;
+    };
+    for (const Row &row : queryAs(tx, viewer, listUndos, sets, isWritten))
+        sets[row.uuid("set_id"_L1)].openUndoId = row.uuid("id"_L1);
 }
 
 domain::StoredSet sets::get(Transaction &tx, const QUuid &setId)

@@ -9,6 +9,8 @@
 
 namespace sb::storage {
 
+struct RequestViewer;
+
 namespace sets {
 
 /// Serializes all changes to the set, and locks the open members of a set of changes. Read the set
@@ -25,6 +27,9 @@ void lockJobsAndValues(Transaction &tx, const QUuid &setId);
 /// groups.
 [[nodiscard]] QHash<QUuid, domain::StoredSet>
 findMany(Transaction &tx, const QSet<QUuid> &setIds, const std::optional<QUuid> &onlyChecked = {});
+/// Adds each set's rejection and open undo, if the viewer may see the request that has it.
+void addVisibleFacts(Transaction &tx, QHash<QUuid, domain::StoredSet> &sets,
+                     const RequestViewer &viewer);
 /// The set must exist.
 [[nodiscard]] domain::StoredSet get(Transaction &tx, const QUuid &setId);
 /// Returns the current member for this secret, if there is one.

@@ -1,6 +1,7 @@
 #include "server/requests/sets/set_sentences.h"
 
 #include "server/platform/common/sentence_text.h"
+#include "shared/core/person_text.h"
 
 namespace sb::domain {
 
@@ -72,10 +73,6 @@ QString pendingChangesText(const StoredSet &stored, const api::RequestSet &set)
 {
     if (set.counts.pending < set.counts.total())
         return u"One request in this set has ended, so nothing will be written."_s;
-    if (!set.isFull())
-        return u"%1 of %2 submitted. Nothing is written until all are submitted and approved."_s
-            .arg(set.counts.total())
-            .arg(set.size);
     if (set.needsApproval > 0)
         return joinedSentences(
             {u"Pending."_s, holdText(set),
@@ -85,23 +82,50 @@ QString pendingChangesText(const StoredSet &stored, const api::RequestSet &set)
                : u"This set is on hold until the requester's account is re-enabled."_s;
 }
 
+/// Returns the set's rejection if it accounts for every rejected member, or null.
+const SetRejection *rejectionOf(const StoredSet &set)
+{
+    const auto rejected =
+        std::ranges::count(set.members, RequestStatus::Rejected, &SetMember::status);
+    return set.rejection && (set.isOfChanges || set.rejection->votes == rejected) ? &*set.rejection
+                                                                                  : nullptr;
+}
+
+/// Returns e.g. ` by Ana (ana@example.org)`, or an empty string.
+QString byVoterText(const SetRejection *rejection)
+{
+    if (!rejection)
+        return {};
+    return u" by "_s +
+           withDoubledBraces(core::personText(rejection->voterName, rejection->voterEmail));
+}
+
+/// The reason may lack a period, so nothing can follow this text.
+QString rejectionReasonText(const SetRejection *rejection)
+{
+    if (!rejection || rejection->reason.isEmpty())
+        return {};
+    return u"Reason: "_s + withDoubledBraces(rejection->reason);
+}
+
 /// Returns how the set ended if its members were all rejected, all withdrawn or all expired.
 /// Returns an empty string otherwise.
-QString commonEnding(const api::SetCounts &counts)
+QString commonEnding(const api::SetCounts &counts, const QString &byVoter)
 {
     if (counts.rejected == counts.total())
-        return u"Rejected."_s;
+        return u"Rejected%1."_s.arg(byVoter);
     if (counts.cancelled == counts.total())
         return u"Withdrawn."_s;
     return counts.expired == counts.total() ? u"Expired."_s : QString();
 }
 
-QString resultOfSet(const api::RequestSet &set, const QString &participle)
+QString resultOfSet(const api::RequestSet &set, const QString &participle, const QString &byVoter)
 {
-    if (const QString ending = commonEnding(set.counts); !ending.isEmpty())
+    if (const QString ending = commonEnding(set.counts, byVoter); !ending.isEmpty())
         return u"%1 Nothing was %2."_s.arg(ending, participle);
     return joinedSentences({set.hasSucceeded() ? u"Done."_s : QString(),
-                            finishedText(set, participle) + u'.', unsuccessfulText(set.counts)});
+                            finishedText(set, participle) + u'.',
+                            unsuccessfulText(set.counts, byVoter)});
 }
 
 QString laterUndosText(const StoredSet &set)
@@ -118,23 +142,48 @@ QString progressOfChanges(const StoredSet &stored, const api::RequestSet &set, c
     if (set.counts.pending > 0)
         return pendingChangesText(stored, set);
     if (set.counts.approved < set.size)
-        return joinedSentences({resultOfSet(set, u"written"_s), laterUndosText(stored)});
+        return joinedSentences({resultOfSet(set, u"written"_s, byVoterText(rejectionOf(stored))),
+                                laterUndosText(stored)});
     return u"Approved. The %1 secrets will be written one by one%2."_s.arg(
         QString::number(set.size), startOfWrites(stored, now));
 }
 
-QString progressOfReads(const api::RequestSet &set)
+QString progressOfReads(const api::RequestSet &set, const QString &byVoter)
 {
-    if (!set.isFull() && set.counts.pending > 0)
-        return u"%1 of %2 submitted. Voting starts once all are submitted."_s
-            .arg(set.counts.total())
-            .arg(set.size);
     if (set.needsApproval == 0)
-        return resultOfSet(set, u"read"_s);
+        return resultOfSet(set, u"read"_s, byVoter);
     const QString needed = set.needsApproval == 1 ? u"Pending. %1 of %2 still needs approval."_s
                                                   : u"Pending. %1 of %2 still need approval."_s;
     return joinedSentences(
-        {needed.arg(set.needsApproval).arg(set.size), unsuccessfulText(set.counts)});
+        {needed.arg(set.needsApproval).arg(set.size), unsuccessfulText(set.counts, byVoter)});
+}
+
+/// `sbctl request watch` prints this status when piped, so scripts depend on the order.
+RequestStatus overallStatus(const api::RequestSet &set)
+{
+    const api::SetCounts &counts = set.counts;
+    for (const auto &[count, status] : {std::pair(counts.pending, RequestStatus::Pending),
+                                        {counts.approved, RequestStatus::Approved},
+                                        {counts.failed + counts.unknown, RequestStatus::Failed},
+                                        {counts.rejected, RequestStatus::Rejected},
+                                        {counts.cancelled, RequestStatus::Cancelled},
+                                        {counts.expired, RequestStatus::Expired}}) {
+        if (count > 0)
+            return status;
+    }
+    return set.hasSucceeded() ? RequestStatus::Executed : RequestStatus::Failed;
+}
+
+/// Returns a label if a member has failed, or if the set has ended with only some members executed.
+QString shortfallLabel(const api::RequestSet &set, bool isOfChanges)
+{
+    const api::SetCounts &counts = set.counts;
+    const bool isPartial = counts.open() == 0 && counts.executed > 0 && !set.hasSucceeded();
+    if (counts.failed + counts.unknown == 0 && !isPartial)
+        return {};
+    return (isOfChanges ? u"%1 of %2 written"_s : u"%1 of %2 read"_s)
+        .arg(counts.executed)
+        .arg(set.size);
 }
 
 } // namespace
@@ -146,11 +195,17 @@ api::RequestSet describeSet(const StoredSet &set, core::Timestamp now)
                               .needsApproval = static_cast<int>(
                                   std::ranges::count_if(set.members, &SetMember::needsApproval)),
                               .isCorrected = set.isCorrected,
-                              .action = actionOfSet(set)};
+                              .action = actionOfSet(set),
+                              .openUndoId = set.openUndoId};
     for (const SetMember &member : set.members)
         ++counterFor(described.counts, member);
+    described.status = overallStatus(described);
+    described.statusText = shortfallLabel(described, set.isOfChanges);
+    const SetRejection *rejection = rejectionOf(set);
     described.progressText =
-        set.isOfChanges ? progressOfChanges(set, described, now) : progressOfReads(described);
+        joinedSentences({set.isOfChanges ? progressOfChanges(set, described, now)
+                                         : progressOfReads(described, byVoterText(rejection)),
+                         rejectionReasonText(rejection)});
     if (described.counts.pending > 0)
         described.approvalEffect =
             set.isOfChanges ? u"%1 They are then written one by one%2."_s.arg(
@@ -167,6 +222,13 @@ void addSet(api::AccessRequest &member, const StoredSet &set, const api::Request
         member.waitsForSet = true;
 }
 
+void explainRejection(api::AccessRequest &member, const StoredSet &set)
+{
+    if (set.isOfChanges && set.rejection && member.status == RequestStatus::Rejected)
+        member.progressText = joinedSentences({u"Rejected%1."_s.arg(byVoterText(&*set.rejection)),
+                                               rejectionReasonText(&*set.rejection)});
+}
+
 QString holdText(const api::RequestSet &set)
 {
     return u"Nothing is written until %1 are approved."_s.arg(
@@ -178,7 +240,7 @@ QString writtenText(const api::RequestSet &set)
     return finishedText(set, u"written"_s);
 }
 
-QString unsuccessfulText(const api::SetCounts &counts)
+QString unsuccessfulText(const api::SetCounts &counts, const QString &byVoter)
 {
     QStringList sentences;
     const auto add = [&](int count, const QString &one, const QString &many) {
@@ -187,7 +249,7 @@ QString unsuccessfulText(const api::SetCounts &counts)
     };
     add(counts.failed, u"failed"_s, u"failed"_s);
     add(counts.unknown, u"may have been written"_s, u"may have been written"_s);
-    add(counts.rejected, u"was rejected"_s, u"were rejected"_s);
+    add(counts.rejected, u"was rejected"_s + byVoter, u"were rejected"_s + byVoter);
     add(counts.cancelled, u"was withdrawn"_s, u"were withdrawn"_s);
     add(counts.expired, u"expired"_s, u"expired"_s);
     return sentences.join(u' ');

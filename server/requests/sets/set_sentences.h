@@ -13,12 +13,16 @@ namespace sb::domain {
 /// for `set`.
 void addSet(api::AccessRequest &member, const StoredSet &set, const api::RequestSet &described);
 
+/// Replaces the `progressText` of a change that was rejected along with its set, so that it says
+/// who rejected the set and why. Does nothing if the reader may not see that vote.
+void explainRejection(api::AccessRequest &member, const StoredSet &set);
+
 /// Returns e.g. `Nothing is written until both secrets are approved.`
 [[nodiscard]] QString holdText(const api::RequestSet &set);
 /// Returns e.g. `11 of 12 secrets were written`, without a trailing period.
 [[nodiscard]] QString writtenText(const api::RequestSet &set);
 /// Returns e.g. `1 failed. 2 were rejected.`, or an empty string if no member has ended
-/// unsuccessfully.
-[[nodiscard]] QString unsuccessfulText(const api::SetCounts &counts);
+/// unsuccessfully. `byVoter` follows the word “rejected”.
+[[nodiscard]] QString unsuccessfulText(const api::SetCounts &counts, const QString &byVoter = {});
 
 } // namespace sb::domain

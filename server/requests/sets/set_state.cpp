@@ -7,7 +7,8 @@
 namespace sb::services {
 
 QHash<QUuid, domain::StoredSet> addSetStates(storage::Transaction &tx,
-                                             const std::vector<api::AccessRequest *> &requests)
+                                             const std::vector<api::AccessRequest *> &requests,
+                                             const storage::RequestViewer *viewer)
 {
     QSet<QUuid> ids;
     for (const api::AccessRequest *request : requests) {
@@ -15,6 +16,8 @@ QHash<QUuid, domain::StoredSet> addSetStates(storage::Transaction &tx,
             ids.insert(*request->setId);
     }
     auto sets = storage::sets::findMany(tx, ids);
+    if (viewer)
+        storage::sets::addVisibleFacts(tx, sets, *viewer);
     for (const domain::StoredSet &set : std::as_const(sets)) {
         const api::RequestSet described = domain::describeSet(set, core::SystemClock().now());
         for (api::AccessRequest *request : requests) {
@@ -25,11 +28,12 @@ QHash<QUuid, domain::StoredSet> addSetStates(storage::Transaction &tx,
     return sets;
 }
 
-std::optional<domain::StoredSet> addSetState(storage::Transaction &tx, api::AccessRequest &request)
+std::optional<domain::StoredSet> addSetState(storage::Transaction &tx, api::AccessRequest &request,
+                                             const storage::RequestViewer *viewer)
 {
     if (!request.setId)
         return std::nullopt;
-    return addSetStates(tx, {&request}).take(*request.setId);
+    return addSetStates(tx, {&request}, viewer).take(*request.setId);
 }
 
 std::optional<domain::StoredSet> addSetStateAfterVote(storage::Transaction &tx,

@@ -38,6 +38,18 @@ struct SetMember
     }
 };
 
+/// The vote that rejected a set of changes, or the identical votes that rejected members of a set
+/// of reads.
+struct SetRejection
+{
+    /// A member that holds the vote.
+    QUuid memberId = {};
+    int votes = 0;
+    QString voterName = {};
+    QString voterEmail = {};
+    QString reason = {};
+};
+
 struct StoredSet
 {
     QUuid id = {};
@@ -48,6 +60,9 @@ struct StoredSet
     std::optional<core::Timestamp> notBefore = {};
     /// Oldest first, without the requests that corrections have replaced.
     std::vector<SetMember> members = {};
+    /// These two depend on what a viewer may see, so only storage::sets::addVisibleFacts sets them.
+    std::optional<SetRejection> rejection = {};
+    std::optional<QUuid> openUndoId = {};
 
     [[nodiscard]] bool isFetched() const
     {

@@ -1,5 +1,6 @@
 #include "server/requests/values/database_user_repository.h"
 
+#include "server/platform/database/id_array.h"
 #include "server/platform/database/object_rows.h"
 
 namespace sb::storage {
@@ -95,6 +96,22 @@ void database_users::limitValues(Transaction &tx, const QUuid &claimId)
         endOfUser);
 
     tx.execute(limitExpiry, {claimId});
+}
+
+QSet<QUuid> database_users::withUnremovedUser(Transaction &tx, const QList<QUuid> &requestIds)
+{
+    static const QString listRequests = uR"(
+        SELECT wanted.id FROM unnest((SELECT ?::uuid[])) AS wanted (id) CROSS JOIN LATERAL (
+            SELECT FROM database_users u
+            WHERE (u.request_id = wanted.id OR u.access_id = wanted.id) AND CASE WHEN u.removed_at IS NULL THEN sb_database_user_has_ended(u) END
+            LIMIT 1) AS unremoved)"_s;
+
+    QSet<QUuid> found;
+    if (requestIds.isEmpty())
+        return found;
+    for (const auto rows = tx.query(listRequests, {arrayOf(requestIds)}); const Row &row : rows)
+        found.insert(row.uuid("id"_L1));
+    return found;
 }
 
 std::vector<domain::DatabaseUser> database_users::listByAccess(Transaction &tx,

@@ -8,6 +8,8 @@
 #include <optional>
 #include <vector>
 
+#include <QSet>
+
 namespace sb::storage {
 
 /// The timed access of a claimed read.
@@ -87,6 +89,10 @@ void limitValues(Transaction &tx, const QUuid &claimId);
 /// Oldest first.
 [[nodiscard]] std::vector<domain::DatabaseUser> listByAccess(Transaction &tx,
                                                              const QUuid &accessId);
+
+/// Returns those of the requests that have a user that has ended but hasn't been removed. The first
+/// request of an access also has the users of its repeat reveals.
+[[nodiscard]] QSet<QUuid> withUnremovedUser(Transaction &tx, const QList<QUuid> &requestIds);
 
 /// Returns the database users that have ended, are due for a removal attempt and have no live job,
 /// and marks their removal as started. Skips users that another transaction is handling.

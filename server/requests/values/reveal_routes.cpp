@@ -56,7 +56,8 @@ void addRevealRoutes(Routes &routes, const services::WrapReveal &reveal)
                        wraps.push_back({.id = wrap.id,
                                         .keyName = wrap.keyName,
                                         .consumed = wrap.consumedAt.has_value(),
-                                        .expiresAt = wrap.expiresAt});
+                                        .expiresAt = wrap.wasDeletedEarly() ? *wrap.shreddedAt
+                                                                            : wrap.expiresAt});
                    return respondWith(wraps);
                });
 

@@ -42,6 +42,12 @@ struct SecretWrap
     core::Timestamp createdAt = {};
 
     bool operator==(const SecretWrap &) const = default;
+
+    /// True if the value was deleted before it was used or had expired.
+    [[nodiscard]] bool wasDeletedEarly() const
+    {
+        return !consumedAt && shreddedAt && *shreddedAt < expiresAt;
+    }
 };
 
 /// Progress of a request's values.

@@ -79,6 +79,11 @@ core::Result<RevealKind> checkMayReveal(const SecretWrap &wrap, const AccessRequ
     if (request.status == RequestStatus::Rejected || request.status == RequestStatus::Cancelled)
         return core::failure(core::ErrorCode::WrapExpired,
                              u"This request was stopped, and its values were deleted."_s);
+    if (wrap.wasDeletedEarly())
+        return core::failure(core::ErrorCode::WrapExpired,
+                             request.accessEndsAt && !request.accessIsRunning.value_or(false)
+                                 ? u"Access has ended, and this value was deleted."_s
+                                 : u"This value was deleted before it was revealed."_s);
     return isGone ? core::Result<RevealKind>(expired()) : RevealKind::First;
 }
 

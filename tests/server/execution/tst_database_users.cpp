@@ -146,6 +146,23 @@ private Q_SLOTS:
         QCOMPARE(shop.states(id), removed + active);
     }
 
+    void summaryHasTagWhileEndedUserMayStillWork()
+    {
+        Shop shop;
+        const QString id = shop.withRunningAccess();
+        const auto countTags = [&] {
+            const QJsonValue listed = shop.read(u"/requests?with_summary=true"_s)[0];
+            return (eachOf(listed[u"summary"][u"tags"], u"text"_s) +
+                    eachOf(shop.request(id).value(u"summary")[u"tags"], u"text"_s))
+                .count(u"user not removed"_s);
+        };
+        QCOMPARE(countTags(), 0);
+        QCOMPARE(shop.act(id, u"end-access"_s).status, 200);
+        QCOMPARE(countTags(), 2);
+        shop.agent.complete(shop.findLease());
+        QCOMPARE(countTags(), 0);
+    }
+
     void endingAccessCancelsRunningJobsAndQueuesRemovals()
     {
         Shop shop;

@@ -194,6 +194,30 @@ void addExecutedRows()
         read + u"Dora can reveal each value once, until %1."_s.arg(eveningText));
     row("own values", status, ready,
         read + u"You can reveal each value once, until %1."_s.arg(eveningText), true);
+    const auto timed = [&](Request &r) {
+        ready(r);
+        r.accessSeconds = 3600;
+    };
+    row("timed", status, timed,
+        read + u"Dora can reveal the values until %1. The first reveal starts access for 1 hour."_s
+                   .arg(eveningText));
+    row(
+        "timed and started", status,
+        [&](Request &r) {
+            timed(r);
+            r.accessIsRunning = true;
+        },
+        read +
+            u"Dora can reveal the values until %1, and read them again as long as access lasts."_s
+                .arg(eveningText));
+    row(
+        "absent key", status,
+        [](Request &r) {
+            asRead(r);
+            r.keyChanges = {.keys = {{.keyName = u"B"_s, .state = api::KeyState::Absent}},
+                            .isResult = true};
+        },
+        u"An agent read 1 of 2 values. The key “B” does not exist. There are no values left to reveal."_s);
     row("revealed", status, asRead, read + u"There are no values left to reveal."_s);
     row(
         "access", status,

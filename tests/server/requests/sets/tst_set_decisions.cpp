@@ -202,8 +202,9 @@ private Q_SLOTS:
         m_broker->approve(ids[1]);
         QCOMPARE(m_broker->reject(ids[2]).status, 200);
         QCOMPARE(m_broker->statuses(ids), u"approved approved rejected pending"_s);
-        QCOMPARE(m_broker->progressOf(ids[0]),
-                 u"Pending. 1 of 4 still needs approval. 1 was rejected."_s);
+        QCOMPARE(
+            m_broker->progressOf(ids[0]),
+            u"Pending. 1 of 4 still needs approval. 1 was rejected by approver (approver@example.org). Reason: wrong release"_s);
     }
 
     void emergencyCoversEveryMemberThatLacksApprovals()

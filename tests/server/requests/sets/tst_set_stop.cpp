@@ -77,10 +77,10 @@ private Q_SLOTS:
         QCOMPARE(m_broker->count("audit_events WHERE metadata ->> 'ended_request_id' = '" +
                                  ids[1].toLatin1() + "'"),
                  2);
-        QVERIFY(m_broker->progressOf(ids[0]).endsWith(u". Nothing was written."));
+        QVERIFY(m_broker->progressOf(ids[0]).contains(u". Nothing was written."));
     }
 
-    void rejectionReasonAppearsOnlyOnRejectedMember()
+    void rejectionReasonIsStoredOnlyOnRejectedMember()
     {
         const QStringList ids = m_broker->submitSet(twoSecrets);
         QCOMPARE(m_broker->reject(ids[0]).object().value(u"set")[u"counts"][u"rejected"], 2);
@@ -121,8 +121,9 @@ private Q_SLOTS:
         QCOMPARE(m_broker->cancel(ids[through]).error(), u"not_pending"_s);
         QCOMPARE(m_broker->reject(ids[through], developer).status, 403);
         QCOMPARE(m_broker->request(ids[through]).value(u"may_reject"), true);
-        QCOMPARE(m_broker->reject(ids[through]).object().value(u"set")[u"progress_text"],
-                 u"1 of 4 secrets has been written so far. 2 were rejected."_s);
+        QCOMPARE(
+            m_broker->reject(ids[through]).object().value(u"set")[u"progress_text"],
+            u"1 of 4 secrets has been written so far. 2 were rejected by approver (approver@example.org). Reason: wrong release"_s);
         QCOMPARE(m_broker->statuses(ids), u"executed approved rejected rejected"_s);
         QCOMPARE(m_broker->count("access_requests WHERE reject_reason = 'wrong release'"), 1);
         QCOMPARE(m_broker->request(ids[0]).value(u"approvals")[0][u"decision"], u"approve"_s);
