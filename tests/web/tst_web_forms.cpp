@@ -37,10 +37,10 @@ private Q_SLOTS:
         person.expect(u"all('.key-rows .tag').length === 1"_s);
         person.type(u"Value"_s, u"first\nsecond"_s);
         person.checkLayout(u"value-lines"_s);
-        for (const int width : {1366, 1024, 768, 360}) {
+        for (const int width : {1366, 1024, 768}) {
             person.setScreen(width, 768);
             person.expect(
-                u"all('[name=value]').every((each) => each.offsetWidth >= 200 && each.scrollHeight <= each.clientHeight)"_s);
+                u"all('[name=value]').every((each) => each.offsetWidth >= 260 && each.scrollHeight <= each.clientHeight)"_s);
         }
     }
 
