@@ -33,12 +33,14 @@ void printIfServerIsDefault(const SessionSettings &settings)
 }
 
 /// Returns the error's text. If it starts with the name of an API parameter, refers to the matching
-/// option instead.
+/// option or prompt instead.
 QString textFor(const core::Error &error)
 {
     const QString text = core::textOf(error);
     if (text.startsWith("justification "_L1))
         return u"The reason%1 Specify it with --reason."_s.arg(text.sliced(text.indexOf(u' ')));
+    if (text.startsWith("new_password "_L1))
+        return u"The new password"_s + text.sliced(text.indexOf(u' '));
     static const QStringList options{u"cursor"_s, u"days"_s, u"limit"_s};
     const bool isAboutOption = options.contains(text.section(u' ', 0, 0));
     return isAboutOption ? u"--"_s + text : text;

@@ -66,12 +66,6 @@ ApiResult<AccessRequest> withoutOrder(ApiResult<AccessRequest> response)
     return response;
 }
 
-void refuseOrderOption(const Invocation &given)
-{
-    if (given.has(orderOption().name))
-        stop(u"This request has no order, so nothing was sent."_s, exit_codes::refused);
-}
-
 /// Prints the lines, and ends the command unless the user confirms this exact order. `summary`
 /// comes last, because the requester's text can push the other lines off the screen.
 void confirmOrder(const Invocation &given, const QStringList &lines, const QString &summary,
@@ -131,6 +125,12 @@ Option orderOption()
 {
     return {u"--order"_s, u"ID"_s,
             u"For locked secrets: full ID of the order to sign without prompting"_s};
+}
+
+void refuseOrderOption(const Invocation &given)
+{
+    if (given.has(orderOption().name))
+        stop(u"This request has no order, so nothing was sent."_s, exit_codes::refused);
 }
 
 bool asksToSign(const Invocation &given)
@@ -200,9 +200,7 @@ ApiResult<AccessRequest> sendUndo(Session &session, const Invocation &given, con
         const client::UndoDraft undo{.justification = draft.justification,
                                      .notBefore = draft.notBefore,
                                      .correctsId = draft.correctsId,
-                                     .overwriteNewer = accepted.overwriteNewer,
-                                     .setId = draft.setId,
-                                     .setSize = draft.setSize};
+                                     .overwriteNewer = accepted.overwriteNewer};
         return withoutOrder(
             session.tryCall(session.requests().undo, undoneId, undo, client::makeIdempotencyKey()));
     }

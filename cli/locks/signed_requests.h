@@ -14,6 +14,8 @@ inline constexpr QStringView noOrderToCorrectText =
 
 /// Returns the `--order` option, which confirms an order without a prompt.
 [[nodiscard]] Option orderOption();
+/// Ends the command if --order is given. Use it for a request that has no order.
+void refuseOrderOption(const Invocation &given);
 /// Returns whether the user will be prompted before an order is signed. --yes doesn't skip that.
 [[nodiscard]] bool asksToSign(const Invocation &given);
 

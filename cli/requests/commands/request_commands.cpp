@@ -97,6 +97,10 @@ int listRequests(Session &session, const Invocation &given)
     const bool isForPerson = !isForPrograms(session);
     if (isForPerson)
         query.emplace_back(names::withSummary, u"true"_s);
+    // A list for one secret shows what each set does to that secret.
+    const bool foldsSets = isForPerson && (isInbox || !given.has(u"--secret"_s));
+    if (foldsSets)
+        query.emplace_back(names::foldSets, u"true"_s);
     auto page = session.tryGet(path, query);
     if (page && given.has(u"--search"_s))
         page = continueSearch(session, given, query, std::move(*page));
@@ -107,7 +111,7 @@ int listRequests(Session &session, const Invocation &given)
         return showPage(session, found, requestListColumns());
     if (isInbox)
         return showInbox(session, found, filters.size() > 1 || given.has(u"--cursor"_s));
-    printRequests(found.value.toArray());
+    printRequests(found.value.toArray(), foldsSets);
     printHowToContinue(found);
     return exit_codes::done;
 }

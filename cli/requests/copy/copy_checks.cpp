@@ -30,6 +30,11 @@ void previewSide(Session &session, CopySide &side, api::RequestType type, const 
         session.tryCall(session.requests().preview, previewDraftOf(side.target.draft, type, keys));
     if (response || response.error().status != 403)
         side.preview = session.orStop(std::move(response));
+    checkSide(side);
+}
+
+void checkSide(const CopySide &side)
+{
     stopAtRefusedPath(side.preview);
     if (side.preview.isLocked || lockOf(side.target.draft))
         stop(terminalSafe(u"%1 is locked, and copying would expose its values to the server."_s.arg(
@@ -98,6 +103,11 @@ void checkBeforeReveal(Session &session, const Invocation &given, Copy &copy,
     checkWholeValue(copy);
     previewSide(session, copy.destination, api::RequestType::Patch, copy.newKeys());
     checkDirection(given, copy, request.isProduction());
+    stopAtPastTime(copy);
+}
+
+void stopAtPastTime(const Copy &copy)
+{
     if (const auto time = copy.destination.target.draft.notBefore;
         time && *time <= core::SystemClock().now())
         stop(u"The --not-before time is in the past."_s, exit_codes::conflict);

@@ -102,6 +102,8 @@ struct Copy
 /// the draft or doesn't respond.
 void previewSide(Session &session, CopySide &side, api::RequestType type, const QStringList &keys);
 
+/// Ends the command if the side's preview shows a locked secret or a path that is refused.
+void checkSide(const CopySide &side);
 /// Ends the command if the copy goes from production to non-production without --anyway.
 void checkDirection(const Invocation &given, const Copy &copy, bool isFromProduction);
 void checkWholeValue(const Copy &copy);
@@ -110,6 +112,7 @@ void checkWholeValue(const Copy &copy);
 /// rejects the given one after the read was approved. Does nothing with --yes.
 [[nodiscard]] Invocation askingAgainForReason(Invocation given);
 
+void stopAtPastTime(const Copy &copy);
 void stopAtOutdatedRead(const api::AccessRequest &request);
 
 /// Checks the finished read, and checks the destination again, because the approval may have taken

@@ -2,8 +2,8 @@
 
 #include "cli/locks/own_orders.h"
 #include "cli/locks/plain_question.h"
-#include "cli/locks/signed_requests.h"
 #include "cli/requests/copy/copy_checks.h"
+#include "cli/requests/submit/set_checks.h"
 #include "cli/requests/submit/set_submission.h"
 #include "cli/requests/submit/value_warnings.h"
 #include "cli/terminal/terminal_text.h"
@@ -42,10 +42,25 @@ public:
         m_sources = targetsIn(session, {}, source, keys);
         m_destinations = targetsIn(session, given, destination,
                                    given.has(copyAs) ? given.options.value(copyAs) : keys);
-        for (std::size_t at = 0; at < m_sources.size(); ++at)
-            addCopy(m_sources[at], m_destinations[at]);
+        for (std::size_t at = 0; at < m_sources.size(); ++at) {
+            if (lock::typedLocationOf(m_sources[at].draft) ==
+                lock::typedLocationOf(m_destinations[at].draft))
+                stop(terminalSafe(
+                    u"%1 would be copied to itself."_s.arg(core::quoted(m_sources[at].name))));
+            // The previews aren't known yet, so this only checks the lock files.
+            checkSide({m_sources[at]});
+            checkSide({m_destinations[at]});
+        }
         checkFitsOneSet(m_sources);
         checkFitsOneSet(m_destinations);
+        previewBothSides(deadlineForKeys(session, given, api::RequestType::Patch));
+        for (std::size_t at = 0; at < m_sources.size(); ++at) {
+            const Copy copy = copyAt(at);
+            stopAtGoneSecret(session, copy.source.target, copy.source.preview);
+            checkDirection(given, copy, copy.source.preview.isProduction);
+            RequestTarget &target = m_destinations[at];
+            target.typed = confirmPlain({lock::typedLocationOf(target.draft)}, target.typed);
+        }
     }
 
     /// Shows the warnings about both folders, and asks for the reason.
@@ -55,10 +70,10 @@ public:
         withReason.options.insert(copyReason, QStringList{m_given.value(copyReason)});
         confirmTargets(m_session, withReason, m_sources, api::RequestType::Read, onlyValueKey);
         confirmTargets(m_session, m_given, m_destinations, api::RequestType::Patch, onlyValueKey);
-        for (std::size_t at = 0; at < m_copies.size(); ++at)
-            m_copies[at].destination.target.shownMistakes = m_destinations[at].shownMistakes;
-        if (reason().isEmpty() && std::ranges::any_of(m_copies, &Copy::needsReason))
-            stop(u"Specify a reason for the approvers with --reason."_s);
+        for (std::size_t at = 0; at < m_sources.size(); ++at) {
+            if (reason().isEmpty() && copyAt(at).needsReason())
+                stop(u"Specify a reason for the approvers with --reason."_s);
+        }
         checkChanges(m_session, m_given, m_destinations, m_fromText);
     }
 
@@ -71,27 +86,19 @@ public:
 
     [[nodiscard]] int revealAndSubmit()
     {
-        std::vector<std::vector<client::PatchValue>> values(m_reads.size());
+        std::vector<client::PatchValue> values;
+        values.reserve(m_reads.size());
         for (std::size_t at = 0; at < m_reads.size(); ++at)
-            values[at].push_back({.keyName = onlyValueKey.first(), .value = reveal(at)});
+            values.push_back({.value = reveal(at)});
         QStringList mistakes;
-        std::vector<client::PatchValue> all;
         for (std::size_t at = 0; at < values.size(); ++at) {
-            const core::SecretBytes &value = values[at].front().value;
-            checkValueOfMember(m_destinations[at], value);
+            checkValueOfMember(m_destinations[at], values[at].value);
             mistakes += valueMistakes(m_destinations[at].draft.targetProviderType,
-                                      m_sources[at].name, value);
-            all.push_back({.value = value.clone()});
+                                      m_sources[at].name, values[at].value);
         }
         confirmWarnings(m_session, m_given, mistakes, Concern::LikelyMistake);
-        keepValuesOutOfReason(m_session, askingAgainForReason(m_given), m_destinations, all);
-        return submitChangesTogether(
-            m_session, askingAgainForReason(m_given), m_destinations,
-            [&](std::size_t at, client::RequestDraft draft) {
-                draft.justification = QString(draft.justification + m_fromText).trimmed();
-                return sendRequest(m_session, draft, {.values = &values[at]},
-                                   m_destinations[at].typed);
-            });
+        return submitWholeValues(m_session, askingAgainForReason(m_given), m_destinations, values,
+                                 m_fromText);
     }
 
 private:
@@ -100,44 +107,58 @@ private:
         return m_destinations.front().draft.justification.trimmed();
     }
 
-    void addCopy(const RequestTarget &source, RequestTarget &destination)
+    [[nodiscard]] Copy copyAt(std::size_t at) const
     {
-        if (lock::typedLocationOf(source.draft) == lock::typedLocationOf(destination.draft))
-            stop(terminalSafe(u"%1 would be copied to itself."_s.arg(core::quoted(source.name))));
-        Copy copy{.source = {source}, .destination = {destination}, .keys = onlyValueKey};
-        previewSide(m_session, copy.source, api::RequestType::Read, onlyValueKey);
-        stopAtGoneSecret(m_session, source, copy.source.preview);
-        previewSide(m_session, copy.destination, api::RequestType::Patch, onlyValueKey);
-        checkDirection(m_given, copy, copy.source.preview.isProduction);
-        destination.typed =
-            confirmPlain({lock::typedLocationOf(destination.draft)}, destination.typed);
-        m_copies.push_back(std::move(copy));
+        return {.source = {m_sources[at], m_sources[at].preview.value()},
+                .destination = {m_destinations[at], m_destinations[at].preview.value()},
+                .keys = onlyValueKey};
+    }
+
+    [[nodiscard]] std::vector<QStringList> keysOfReads() const
+    {
+        return {m_sources.size(), onlyValueKey};
+    }
+
+    void previewBothSides(const QDeadlineTimer &end)
+    {
+        previewReads(m_session, m_sources, keysOfReads(), QDeadlineTimer());
+        for (const RequestTarget &source : m_sources)
+            checkSide({source, source.preview.value()});
+        previewChanges(m_session, m_destinations, end);
     }
 
     void requestValues()
     {
         for (RequestTarget &source : m_sources)
             source.draft.justification = QString(reason() + m_toText).trimmed();
-        requestTogether(m_session, m_reads, m_sources,
-                        std::vector<QStringList>(m_sources.size(), onlyValueKey));
+        requestTogether(m_session, m_reads, m_sources, keysOfReads());
         for (std::size_t at = 0; at < m_reads.size(); ++at) {
-            checkDirection(m_given, m_copies[at], m_reads[at].current().isProduction());
+            checkDirection(m_given, copyAt(at), m_reads[at].current().isProduction());
             // With a lock file, creating the opener shows which secret the values belong to, or
             // refuses to reveal them.
             (void)m_reads[at].opener();
         }
     }
 
+    /// Checks both sides again, because the approval may have taken hours.
     void checkAgain()
     {
+        for (const AwaitedRead &read : m_reads)
+            stopAtOutdatedRead(read.current());
+        stopAtPastTime(copyAt(0));
+        previewBothSides(QDeadlineTimer());
         for (std::size_t at = 0; at < m_reads.size(); ++at) {
-            checkBeforeReveal(m_session, m_given, m_copies[at], m_reads[at]);
-            confirmNewMistakes(m_session, m_given, m_copies[at].destination);
+            Copy copy = copyAt(at);
+            checkDirection(m_given, copy, m_reads[at].current().isProduction());
+            confirmNewMistakes(m_session, m_given, copy.destination);
         }
         checkChanges(m_session, askingAgainForReason(m_given), m_destinations, m_fromText);
         // A source may have changed while a prompt was waiting.
-        for (const AwaitedRead &read : m_reads)
-            stopAtOutdatedRead(m_session.orStop(fetchRequest(m_session, read.requestId())));
+        const api::AccessRequest &first = m_reads.front().current();
+        if (!first.set)
+            return stopAtOutdatedRead(m_session.orStop(fetchRequest(m_session, first.id)));
+        std::ranges::for_each(m_session.orStop(fetchSet(m_session, first)).members,
+                              stopAtOutdatedRead);
     }
 
     [[nodiscard]] core::SecretBytes reveal(std::size_t at)
@@ -155,10 +176,9 @@ private:
     /// Suffixes for the reasons of the changes and of the reads, respectively.
     QString m_fromText;
     QString m_toText;
-    /// These four are parallel lists, with one element per copied secret.
+    /// These three are parallel lists, with one element per copied secret.
     RequestTargets m_sources;
     RequestTargets m_destinations;
-    std::vector<Copy> m_copies;
     AwaitedReads m_reads;
 };
 

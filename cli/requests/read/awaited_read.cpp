@@ -2,6 +2,7 @@
 
 #include "cli/core/value_text.h"
 #include "cli/locks/own_orders.h"
+#include "cli/requests/submit/set_checks.h"
 #include "cli/requests/submit/set_submission.h"
 #include "cli/requests/submit/submit_commands.h"
 #include "cli/requests/view/request_view.h"
@@ -82,7 +83,6 @@ std::chrono::milliseconds refreshReads(AwaitedReads &reads)
 /// Prints one line for each set whose state differs from `printed`.
 void printSetStates(const AwaitedReads &reads, std::map<QUuid, QString> &printed)
 {
-    // Later members overwrite earlier ones, because the one submitted last has the newest state.
     std::map<QUuid, QString> states;
     for (const AwaitedRead &read : reads) {
         if (!read.isMember())
@@ -273,14 +273,9 @@ ValueOpener &AwaitedRead::opener()
     return m_opener ? *m_opener : m_opener.emplace(m_session, m_request.id);
 }
 
-bool AwaitedRead::withdraw() const
+bool AwaitedRead::mayWithdraw() const
 {
-    const QString id = shortenedId(core::toText(m_request.id));
-    if (!m_isOwn && !m_request.id.isNull() && isOpen())
-        printError(u"Request %1 is still open."_s.arg(id));
-    if (!m_isOwn || (!isOpen() && m_request.status != RequestStatus::Executed))
-        return false;
-    return withdrawRequest(m_session, m_request.id);
+    return m_isOwn && (isOpen() || m_request.status == RequestStatus::Executed);
 }
 
 void requestTogether(Session &session, AwaitedReads &reads, const RequestTargets &targets,
@@ -288,31 +283,33 @@ void requestTogether(Session &session, AwaitedReads &reads, const RequestTargets
 {
     if (targets.size() == 1)
         return reads.emplace_back(session, keys.front()).request(targets.front().draft);
-    const VisibleSet set =
-        submitSet(session, targets, [&](std::size_t at, const client::RequestDraft &draft) {
-            return sendRead(session, draft, keys[at]);
-        });
+    const VisibleSet set = submitSet(session, targets, setOfReads(targets, keys));
     for (std::size_t at = 0; at < targets.size(); ++at)
         reads.emplace_back(session, keys[at]).takeMember(set.members[at]);
     printSubmittedReads(set);
-    for (const api::AccessRequest &member : set.members)
-        warnOfMember(member);
+    warnOfMembers(set);
     if (set.state.counts.pending > 0)
         printHowToApprove(set.members.front());
 }
 
 void withdrawReads(const AwaitedReads &reads, std::size_t first)
 {
-    int members = 0;
+    std::map<QUuid, QList<QUuid>> membersBySet;
     for (std::size_t at = first; at < reads.size(); ++at) {
-        if (!reads[at].withdraw())
-            continue;
-        if (reads[at].isMember())
-            ++members;
-        else
-            printError(u"Request %1 was withdrawn."_s.arg(
-                shortenedId(core::toText(reads[at].requestId()))));
+        const AwaitedRead &read = reads[at];
+        const QString id = shortenedId(core::toText(read.requestId()));
+        if (!read.mayWithdraw()) {
+            if (!read.requestId().isNull() && read.isOpen())
+                printError(u"Request %1 is still open."_s.arg(id));
+        } else if (read.isMember()) {
+            membersBySet[read.current().setId.value()].append(read.requestId());
+        } else if (withdrawRequests(read.session(), {read.requestId()}) > 0) {
+            printError(u"Request %1 was withdrawn."_s.arg(id));
+        }
     }
+    qsizetype members = 0;
+    for (const auto &[set, ids] : membersBySet)
+        members += withdrawRequests(reads.front().session(), ids);
     if (members > 0)
         printError(members == 1 ? u"1 request was withdrawn."_s
                                 : u"%1 requests were withdrawn."_s.arg(members));

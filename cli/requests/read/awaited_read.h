@@ -57,8 +57,8 @@ public:
 
     [[nodiscard]] ValueOpener &opener();
     [[nodiscard]] core::SecretBytes reveal(const api::WrapInfo &wrap);
-    /// Withdraws the request if this command created it. Returns whether it was withdrawn.
-    [[nodiscard]] bool withdraw() const;
+    /// True if this command created the request, and it's open or has values.
+    [[nodiscard]] bool mayWithdraw() const;
 
 private:
     void begin(client::ApiResult<api::AccessRequest> made);

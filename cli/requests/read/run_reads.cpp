@@ -3,7 +3,7 @@
 #include "cli/requests/read/run_variables.h"
 #include "cli/requests/submit/folder.h"
 #include "cli/requests/submit/named_targets.h"
-#include "cli/requests/submit/set_submission.h"
+#include "cli/requests/submit/set_checks.h"
 #include "cli/requests/submit/submit_commands.h"
 #include "cli/requests/submit/typed_keys.h"
 #include "cli/terminal/terminal_text.h"
@@ -11,6 +11,7 @@
 #include "shared/core/wording.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace sb::cli {
 
@@ -143,14 +144,21 @@ ReadGroup combinedReads(const std::vector<ReadGroup> &groups)
     return all;
 }
 
-/// Shows the warnings about each `--secret`, and prompts once for a reason that applies to all of
+/// Shows the warnings about each group, and prompts once for a reason that applies to all of
 /// them.
 void confirmReads(Session &session, Invocation given, std::vector<ReadGroup> &groups)
 {
     for (ReadGroup &group : groups) {
-        // All of a folder's secrets use the same key, so the first entry is representative.
+        const auto keys =
+            group.variables | std::views::transform(keysIn) | std::ranges::to<std::vector>();
+        const bool isSet = keys.size() > 1;
+        for (std::size_t at = 0; isSet && at < keys.size(); ++at)
+            checkTypedKeys(session, given, group.targets[at], keys[at]);
+        if (isSet && needsReadPreview(given, group.targets.front()))
+            previewReads(session, group.targets, keys,
+                         deadlineForKeys(session, given, api::RequestType::Read));
         confirmTargets(session, given, group.targets, api::RequestType::Read,
-                       keysIn(group.variables.front()));
+                       isSet ? QStringList() : keys.front());
         if (!given.has(u"--reason"_s))
             given.options.insert(u"--reason"_s,
                                  QStringList{group.targets.front().draft.justification});
@@ -204,10 +212,12 @@ std::vector<ReadGroup> readsOfRun(Session &session, const Invocation &given)
         checkFitsOneSet(groups.back().targets);
     }
     checkDistinctVariables(groups);
-    if (given.has(runTogether))
-        checkFitsOneSet(combinedReads(groups).targets);
+    if (given.has(runTogether)) {
+        groups = std::vector(1, combinedReads(groups));
+        checkFitsOneSet(groups.front().targets);
+    }
     confirmReads(session, given, groups);
-    return given.has(runTogether) ? std::vector(1, combinedReads(groups)) : groups;
+    return groups;
 }
 
 } // namespace sb::cli

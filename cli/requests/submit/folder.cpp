@@ -6,7 +6,7 @@
 #include "cli/core/parsed_object.h"
 #include "cli/requests/submit/named_targets.h"
 #include "cli/requests/submit/request_prompt.h"
-#include "cli/requests/submit/set_submission.h"
+#include "cli/requests/submit/set_checks.h"
 #include "cli/requests/submit/typed_keys.h"
 #include "cli/terminal/local_time.h"
 #include "cli/terminal/terminal_text.h"
@@ -162,15 +162,34 @@ QString spellingIn(const Folder &folder, QString key)
     return key;
 }
 
+/// Resolves a secret that isn't in the folder's list. Only the first takes a call, because the
+/// others differ from it in their path alone. The server refuses a set that spans environments.
+api::ResolvedSecret resolveUnlisted(Session &session, const Folder &folder, const QString &spelling,
+                                    std::optional<api::ResolvedSecret> &first)
+{
+    if (!first)
+        return first.emplace(session.orStop(resolveIn(
+            session,
+            {.providerType = folder.providerType, .store = folder.store, .path = folder.typed.path},
+            spelling)));
+    api::NameParts name = orStop(api::readSecretName(first->secretName));
+    name.path = api::foldedName(folder.providerType, folder.typed.path + spelling);
+    api::ResolvedSecret secret{.secretName = api::writeSecretName(name),
+                               .location = first->location,
+                               .projectId = first->projectId,
+                               .environment = first->environment};
+    secret.location.effectiveRef = name.path;
+    return secret;
+}
+
 RequestTarget targetIn(Session &session, const Invocation &given, const Folder &folder,
-                       const QString &key)
+                       const QString &key, std::optional<api::ResolvedSecret> &firstUnlisted)
 {
     const DiscoveredSecret *known = matchOf(folder, key);
     const QString spelling = known ? key : spellingIn(folder, key);
-    const api::NameParts inStore{
-        .providerType = folder.providerType, .store = folder.store, .path = folder.typed.path};
     const api::ResolvedSecret secret =
-        known ? resolvedFromList(*known) : session.orStop(resolveIn(session, inStore, spelling));
+        known ? resolvedFromList(*known)
+              : resolveUnlisted(session, folder, spelling, firstUnlisted);
     // Check lock files against what the user typed, not against a similar name from the server's
     // list.
     api::NameParts typed = folder.typed;
@@ -319,9 +338,15 @@ RequestTargets targetsIn(Session &session, const Invocation &given, const Folder
                       u"ignored in a folder."_s.arg(core::quoted(other->second),
                                                     core::quoted(key))));
     }
+    // Look up the project once, instead of for every key.
+    Invocation options = given;
+    if (const QString project = given.value(u"--project"_s); !project.isEmpty())
+        options.options.insert(u"--project"_s,
+                               QStringList{lookUpId(session, projectRoutes, project)});
     RequestTargets targets;
+    std::optional<api::ResolvedSecret> firstUnlisted;
     for (const QString &key : keys)
-        targets.push_back(targetIn(session, given, folder, key));
+        targets.push_back(targetIn(session, options, folder, key, firstUnlisted));
     if (!folder.isVisible)
         printError(terminalSafe(u"sbctl cannot see the secrets in %1, so it uses the exact names "
                                 u"that you gave."_s.arg(core::quoted(folder.name))));

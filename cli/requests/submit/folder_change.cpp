@@ -1,12 +1,13 @@
 #include "cli/requests/submit/folder_change.h"
 
-#include "cli/locks/signed_requests.h"
+#include "cli/requests/submit/set_checks.h"
 #include "cli/requests/submit/set_submission.h"
 #include "cli/requests/submit/value_options.h"
 #include "cli/requests/submit/value_warnings.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/provider_types.h"
 #include "shared/core/wording.h"
+#include "shared/lock/plain_values.h"
 
 #include <algorithm>
 
@@ -16,16 +17,15 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Returns a change that sets the whole secret to the value of `key`.
-std::vector<client::PatchValue> wholeValueOf(const PatchValues &values, const QString &key)
+/// Returns the values in the order of `keys`.
+std::vector<client::PatchValue> valuesInOrder(const PatchValues &values, const QStringList &keys)
 {
-    const auto &own = *std::ranges::find(values.all(), key, &client::PatchValue::keyName);
-    std::vector<client::PatchValue> whole;
-    whole.push_back({.keyName = api::valueKey.toString(),
-                     .value = own.value.clone(),
-                     .generate = own.generate,
-                     .ask = own.ask});
-    return whole;
+    std::vector<client::PatchValue> ordered;
+    for (const QString &key : keys) {
+        const auto &own = *std::ranges::find(values.all(), key, &client::PatchValue::keyName);
+        ordered.push_back({.value = own.value.clone(), .generate = own.generate, .ask = own.ask});
+    }
+    return ordered;
 }
 
 /// Returns the keys in the order in which they were typed, which becomes the order of the set.
@@ -57,18 +57,20 @@ int changeFolder(Session &session, Invocation given, const Folder &folder)
     RequestTargets targets = targetsIn(session, given, folder, keys);
     checkFitsOneSet(targets);
     const QStringList wholeKey{api::valueKey.toString()};
-    const lock::Secrets intended = prepareForValues(session, targets,
-                                                    lock::carriesValue(values.outline(keys).all())
-                                                        ? PatchValues().outline(wholeKey)
-                                                        : PatchValues());
-    // Check before prompting, so that the user doesn't type values in vain.
-    if (!prompted.isEmpty() && targets.size() > 1)
-        checkChangesEarly(session, targets);
     const auto targetOf = [&](const QString &key) -> RequestTarget & {
         return targets[static_cast<std::size_t>(keys.indexOf(key))];
     };
     for (const QString &key : importedKeys(values))
         targetOf(key).importedKeys = wholeKey;
+    // Check before prompting, so that the user doesn't type values in vain.
+    if (targets.size() > 1)
+        previewChanges(session, targets, deadlineForKeys(session, given, api::RequestType::Patch));
+    const lock::Secrets intended = prepareForValues(session, targets,
+                                                    lock::carriesValue(values.outline(keys).all())
+                                                        ? PatchValues().outline(wholeKey)
+                                                        : PatchValues());
+    for (RequestTarget &target : targets)
+        target.typed = intended;
     confirmTargets(session, given, targets, api::RequestType::Patch, wholeKey, [&] {
         addEntered(values, given);
         for (const client::PatchValue &each : values.all()) {
@@ -78,18 +80,7 @@ int changeFolder(Session &session, Invocation given, const Folder &folder)
         confirmValues(session, given, folder.providerType, values,
                       [&](const QString &key) { return targetOf(key).name; });
     });
-    // The server may reject the reason for other rules, so check whichever one replaces it.
-    for (std::optional<QString> checked;
-         targets.size() > 1 && checked != targets.front().draft.justification;) {
-        keepValuesOutOfReason(session, given, targets, values.all());
-        checked = targets.front().draft.justification;
-        checkChanges(session, given, targets);
-    }
-    return submitChangesTogether(
-        session, given, targets, [&](std::size_t at, const client::RequestDraft &draft) {
-            const auto whole = wholeValueOf(values, keys[static_cast<qsizetype>(at)]);
-            return sendRequest(session, draft, {.values = &whole}, intended);
-        });
+    return submitWholeValues(session, given, targets, valuesInOrder(values, keys));
 }
 
 } // namespace sb::cli

@@ -7,6 +7,7 @@
 #include "cli/requests/view/key_view.h"
 #include "cli/requests/view/request_series.h"
 #include "cli/requests/view/request_view.h"
+#include "cli/requests/view/secret_notes.h"
 #include "cli/requests/watch/request_watch.h"
 #include "cli/terminal/questions.h"
 #include "cli/terminal/terminal_text.h"
@@ -49,27 +50,31 @@ QString typedReason(const QString &hint)
     return *reason;
 }
 
-/// Returns a change's warnings about its secret. If it's unclear whether the secret exists, prints
-/// a note instead.
-QStringList changeWarnings(const RequestTarget &target, const api::RequestPreview &preview,
-                           const QStringList &keys, bool removesKeys)
+/// Returns a change's warnings about its secret. If it's unclear whether the secret exists, adds a
+/// note to `remarks` instead. For one of several secrets, the texts omit the name, so that they can
+/// be shared.
+QStringList changeWarnings(const Invocation &given, const RequestTarget &target,
+                           const api::RequestPreview &preview, const QStringList &keys,
+                           bool isOneOfSeveral, SecretNotes &remarks)
 {
+    const bool removesKeys = given.has(u"--remove"_s);
     QStringList warnings = secretWarnings(preview);
     if (const QString json = newJsonWarning(target, preview, keys);
         !json.isEmpty() && !removesKeys && !warnings.contains(json))
         warnings.append(json);
-    if (target.state && *target.state == api::SecretState::Present)
+    if (target.state == api::SecretState::Present)
         return warnings;
-    if (preview.warnings.contains("unseen_secret"_L1) ||
-        (target.state && *target.state == api::SecretState::Missing))
-        warnings.append(terminalSafe(
-            (removesKeys ? u"Warning: Removing a key will fail unless the secret “%1” exists."_s
-                         : u"Warning: This change will create the secret “%1”."_s)
-                .arg(target.name)));
+    const QString name = terminalSafe(u"“%1”"_s.arg(target.name));
+    if (preview.warnings.contains("unseen_secret"_L1) || target.state == api::SecretState::Missing)
+        warnings.append(
+            (removesKeys ? u"Warning: Removing a key will fail unless %1 exists."_s
+                         : u"Warning: This change will create %1."_s)
+                .arg(isOneOfSeveral ? u"the secret"_s : QString(u"the secret "_s + name)));
     else if (!removesKeys &&
              (target.state || (canAsk() && !preview.secretName.isEmpty() && !preview.secretId)))
-        printError(terminalSafe(
-            u"If “%1” does not exist yet, this change will create it."_s.arg(target.name)));
+        remarks.add(target.name,
+                    QStringList{u"If %1 does not exist yet, this change will create it."_s.arg(
+                        isOneOfSeveral ? u"the secret"_s : name)});
     return warnings;
 }
 
@@ -182,11 +187,11 @@ void stopAtRefusedPath(const api::RequestPreview &preview)
 
 namespace {
 
-QStringList mistakesOf(Session &session, const RequestTarget &target,
-                       const api::RequestPreview &preview, bool withKeys)
+/// Returns whether a misspelled key could stop the command.
+bool checksKeys(const Session &session, const Invocation &given, api::RequestType type)
 {
-    return (withKeys ? target.shownMistakes : QStringList()) +
-           outdatedImportLines(session, target, preview);
+    return asksAboutWarnings(session, given) ||
+           (type == api::RequestType::Patch && !given.has(confirmOption));
 }
 
 /// In a script with --also, an invalid name doesn't stop the command here, so that the other
@@ -201,6 +206,17 @@ void stopAtInvalidNames(Session &session, const RequestTargets &targets, bool is
 
 } // namespace
 
+bool needsReadPreview(const Invocation &given, const RequestTarget &target)
+{
+    return canAsk() || asksForReason(given, target);
+}
+
+QDeadlineTimer deadlineForKeys(const Session &session, const Invocation &given,
+                               api::RequestType type)
+{
+    return checksKeys(session, given, type) ? QDeadlineTimer(maxWaitForKeys) : QDeadlineTimer();
+}
+
 void confirmTargets(Session &session, const Invocation &given, RequestTargets &targets,
                     api::RequestType type, const QStringList &keys,
                     const std::function<void()> &enterValues)
@@ -208,48 +224,51 @@ void confirmTargets(Session &session, const Invocation &given, RequestTargets &t
     checkTypedKeys(session, given, targets.front(), keys);
     const bool isPatch = type == api::RequestType::Patch;
     const bool isForPerson = canAsk() && !isForPrograms(session);
-    const bool asks = asksAboutWarnings(session, given);
-    // Wait for an agent to report the keys if a misspelled one could stop the command.
-    const bool checksKeys = asks || (isPatch && !given.has(confirmOption));
     const QDeadlineTimer end =
-        checksKeys && !keys.isEmpty() ? QDeadlineTimer(maxWaitForKeys) : QDeadlineTimer();
+        keys.isEmpty() ? QDeadlineTimer() : deadlineForKeys(session, given, type);
     stopAtInvalidNames(session, targets, isForPerson);
-    QStringList lines;
-    bool hasMistake = false;
+    SecretNotes remarks(targets.size());
+    SecretNotes warnings(targets.size());
+    SecretNotes mistakes(targets.size());
     QString hint;
     bool needsReason = false;
     for (RequestTarget &target : targets) {
-        if (!isPatch && !canAsk() && !asksForReason(given, target))
+        if (!isPatch && !needsReadPreview(given, target))
             break;
-        const api::RequestPreview preview = fetchPreview(
-            session, previewDraftOf(target.draft, type, keys, given.options.value(u"--remove"_s)),
-            end, !target.importedKeys.isEmpty());
+        const api::RequestPreview preview =
+            target.preview ? *target.preview
+                           : fetchPreview(session,
+                                          previewDraftOf(target.draft, type, keys,
+                                                         given.options.value(u"--remove"_s)),
+                                          end, !target.importedKeys.isEmpty());
         // Check this even with --yes, because the user would still be prompted for the reason and
         // values.
         if (isForPerson)
             stopAtRefusedPath(preview);
-        QStringList warnings = isPatch
-                                   ? changeWarnings(target, preview, keys, given.has(u"--remove"_s))
-                                   : secretWarnings(preview);
-        if (asks) {
+        QStringList own =
+            isPatch ? changeWarnings(given, target, preview, keys, targets.size() > 1, remarks)
+                    : secretWarnings(preview);
+        if (asksAboutWarnings(session, given)) {
             checkHasLock(preview, target.draft);
-            warnings += keyDoubts(preview.keyChanges);
+            own += keyDoubts(preview.keyChanges);
             target.isAcceptedAsNew = preview.warnings.contains("unseen_secret"_L1);
         }
         if (isPatch)
             target.shownMistakes = likelyMistakes(preview, target.draft);
-        const QStringList found = mistakesOf(session, target, preview, checksKeys);
-        hasMistake |= !found.isEmpty();
-        warnings += found;
-        warnings.removeDuplicates();
-        if (!warnings.isEmpty() && targets.size() > 1)
-            lines.append(terminalSafe(target.name) + u':');
-        lines += warnings;
+        const QStringList found =
+            (checksKeys(session, given, type) ? target.shownMistakes : QStringList()) +
+            outdatedImportLines(session, target, preview);
+        own.removeIf([&](const QString &line) { return found.contains(line); });
+        warnings.add(target.name, own);
+        mistakes.add(target.name, found);
         if (hint.isEmpty())
             hint = preview.justificationHint;
         needsReason |= preview.requireJustification;
     }
-    confirmWarnings(session, given, lines, hasMistake ? Concern::LikelyMistake : Concern::Routine);
+    std::ranges::for_each(remarks.lines(), printError);
+    // The likely mistakes come last, right above the question.
+    confirmWarnings(session, given, warnings.lines() + mistakes.lines(),
+                    mistakes.all().empty() ? Concern::Routine : Concern::LikelyMistake);
     if (enterValues)
         enterValues();
     askForReason(given, targets, hint, needsReason);

@@ -12,6 +12,8 @@
 #include <optional>
 #include <vector>
 
+#include <QDeadlineTimer>
+
 namespace sb::cli {
 
 struct RequestTarget
@@ -30,6 +32,8 @@ struct RequestTarget
     QStringList importedKeys = {};
     /// The likelyMistakes() that confirmTargets() went past.
     QStringList shownMistakes = {};
+    /// Set for a member of a set, whose previews are fetched together (see set_checks.h).
+    std::optional<api::RequestPreview> preview = {};
 };
 
 using RequestTargets = std::vector<RequestTarget>;
@@ -65,6 +69,14 @@ void stopAtInvalidName(Session &session, const client::RequestDraft &draft);
 
 /// Ends the command if the server would refuse the path. Call this before any prompt.
 void stopAtRefusedPath(const api::RequestPreview &preview);
+
+/// Returns whether confirmTargets() needs a preview of this read. A script that has its reason
+/// doesn't.
+[[nodiscard]] bool needsReadPreview(const Invocation &given, const RequestTarget &target);
+/// Returns how long to wait for an agent to report a secret's keys, which has already passed unless
+/// a misspelled key could stop the command.
+[[nodiscard]] QDeadlineTimer deadlineForKeys(const Session &session, const Invocation &given,
+                                             api::RequestType type);
 
 /// Confirms the warnings about the targets, such as that a change creates a secret or that a key
 /// looks misspelled. Then calls `enterValues` and asks for the reason. The reason comes last
@@ -107,8 +119,7 @@ void askForReason(const Invocation &given, RequestTargets &targets, const QStrin
                                       const client::ApiError &refusal, client::RequestDraft &draft);
 
 /// Asks for another reason while the one that the targets share contains a value, or ends the
-/// command if prompting isn't possible. Call this before the first of several requests, because
-/// each is only checked for its own values.
+/// command if prompting isn't possible. Call this before several requests are sent.
 void keepValuesOutOfReason(Session &session, const Invocation &given, RequestTargets &targets,
                            const std::vector<client::PatchValue> &values);
 

@@ -5,14 +5,17 @@
 #include "cli/locks/own_orders.h"
 #include "cli/locks/signed_requests.h"
 #include "cli/requests/submit/folder.h"
+#include "cli/requests/submit/set_checks.h"
 #include "cli/requests/submit/set_submission.h"
 #include "cli/requests/submit/value_options.h"
 #include "cli/requests/view/key_view.h"
+#include "cli/requests/view/secret_notes.h"
 #include "cli/terminal/questions.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/provider_types.h"
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
+#include "shared/lock/distrust.h"
 
 #include <algorithm>
 
@@ -23,18 +26,27 @@ using api::AccessRequest;
 
 namespace {
 
-struct UndoableMember
-{
-    QUuid id = {};
-    QString name = {};
-    api::UndoPreview preview = {};
-};
-
 struct SkippedMembers
 {
-    QStringList lines = {};
+    SecretNotes notes;
+    /// How many members the user can't see.
+    qsizetype hidden = 0;
     /// Whether any of these members may have changed its secret.
-    bool mayLeaveChanges = false;
+    bool mayLeaveChanges = hidden > 0;
+
+    void add(const AccessRequest &member, const QString &why, bool mayLeaveChange)
+    {
+        notes.add(member.shownName(), QStringList{u"Can't be undone. "_s + terminalSafe(why)});
+        mayLeaveChanges = mayLeaveChanges || mayLeaveChange;
+    }
+
+    [[nodiscard]] QStringList lines() const
+    {
+        QStringList all = notes.lines();
+        if (hidden > 0)
+            all.append(u"Can't undo %1 more that you don't have permission to see."_s.arg(hidden));
+        return all;
+    }
 };
 
 VisibleSet finishedChangesOf(Session &session, const QUuid &id)
@@ -60,62 +72,81 @@ bool mayHaveChanged(const AccessRequest &member)
     return member.versionAfter.isEmpty() || member.versionBefore != member.versionAfter;
 }
 
-/// Returns the members that can be undone, and adds a line to `skipped` for each of the others.
-std::vector<UndoableMember> undoableMembersOf(Session &session, const VisibleSet &set,
-                                              bool repeatsUndos, SkippedMembers &skipped)
+/// Returns an undo for each member that was written, and adds the others to `skipped`.
+RequestTargets undosOf(const VisibleSet &set, const client::RequestDraft &draft, bool repeatsUndos,
+                       SkippedMembers &skipped)
 {
-    std::vector<UndoableMember> members;
-    const auto skip = [&](const AccessRequest &member, const QString &why) {
-        skipped.lines.append(terminalSafe(u"Can't undo %1: %2"_s.arg(member.shownName(), why)));
-        skipped.mayLeaveChanges = skipped.mayLeaveChanges || mayHaveChanged(member);
-    };
+    RequestTargets undos;
     for (const AccessRequest &member : set.members) {
         if (member.status != api::RequestStatus::Executed) {
-            skip(member, member.outcome.isEmpty()
-                             ? u"It was not written."_s
-                             : u"It may have been written. Check it in the store."_s);
+            skipped.add(member,
+                        member.outcome.isEmpty()
+                            ? u"It was not written."_s
+                            : u"It may have been written. Check it in the store."_s,
+                        mayHaveChanged(member));
+        } else if (member.undo && !repeatsUndos) {
+            skipped.add(member, u"It has already been undone."_s, false);
+        } else {
+            undos.push_back({.draft = draft, .name = member.shownName()});
+            undos.back().draft.undoesId = member.id;
+        }
+    }
+    return undos;
+}
+
+/// Returns the undos that are possible, and adds the others to `skipped`. Sets
+/// `overwriteNewer` to what the preview asks for, which is true if the secret was changed again.
+RequestTargets possibleUndos(Session &session, const VisibleSet &set, const RequestTargets &undos,
+                             SkippedMembers &skipped)
+{
+    if (undos.empty())
+        return {};
+    const auto checks = checkWithoutReason(session, setOf(client::SetType::Undo, undos));
+    RequestTargets possible;
+    for (std::size_t at = 0; at < undos.size(); ++at) {
+        const auto &[preview, undoPreview, refusal] = checks[at];
+        const AccessRequest &member =
+            *std::ranges::find(set.members, undos[at].draft.undoesId, &AccessRequest::id);
+        if (refusal && !undoPreview) {
+            if (refusal->error.code != core::ErrorCode::WrongState &&
+                refusal->error.code != core::ErrorCode::MissingPermission)
+                stopAtRefusedMember(session, undos[at], *refusal);
+            skipped.add(member, core::textOf(refusal->error), mayHaveChanged(member));
             continue;
         }
-        if (member.undo && !repeatsUndos) {
-            skipped.lines.append(terminalSafe(
-                u"Can't undo %1: It has already been undone."_s.arg(member.shownName())));
-            continue;
-        }
-        auto preview = session.tryCall(session.requests().previewUndo, member.id);
-        if (!preview && (preview.error().error.code == core::ErrorCode::WrongState ||
-                         preview.error().error.code == core::ErrorCode::MissingPermission))
-            skip(member, core::textOf(preview.error().error));
-        else
-            members.push_back({member.id, member.shownName(), session.orStop(std::move(preview))});
+        // An order is never part of a set, whatever the server claims.
+        if (orRefuse(lock::orderToUndo(ownLocks(), keptOrderOf(member.id), member)))
+            stop(terminalSafe(
+                     u"%1 is locked, so it can't be undone with a set. Undo it with --only."_s.arg(
+                         core::quoted(member.shownName()))),
+                 exit_codes::refused);
+        possible.push_back(undos[at]);
+        possible.back().draft.overwriteNewer =
+            undoPreview.value_or(api::UndoPreview()).overwriteNewer;
     }
-    if (const auto hidden = set.state.counts.total() - std::ssize(set.members); hidden > 0) {
-        skipped.lines.append(
-            u"Can't undo %1 more that you don't have permission to see."_s.arg(hidden));
-        skipped.mayLeaveChanges = true;
-    }
-    return members;
+    return possible;
 }
 
 /// Confirms an undo that skips some members, so that nobody mistakes it for a complete one.
-void confirmPartialUndo(Session &session, const Invocation &given,
-                        const std::vector<UndoableMember> &members, const SkippedMembers &skipped)
+void confirmPartialUndo(Session &session, const Invocation &given, const RequestTargets &members,
+                        const SkippedMembers &skipped)
 {
-    if (skipped.lines.isEmpty())
+    QStringList lines = skipped.lines();
+    if (lines.isEmpty())
         return;
     QStringList names;
-    for (const UndoableMember &member : members)
+    for (const RequestTarget &member : members)
         names.append(member.name);
-    QStringList lines = skipped.lines;
     lines.append(terminalSafe(u"This only undoes %1."_s.arg(core::enumeration(names))));
     confirmWarnings(session, given, lines,
                     skipped.mayLeaveChanges ? Concern::LikelyMistake : Concern::Routine);
 }
 
-void stopAtNewerValues(const std::vector<UndoableMember> &members)
+void stopAtNewerValues(const RequestTargets &members)
 {
     QStringList names;
-    for (const UndoableMember &member : members) {
-        if (member.preview.warnings.contains("changed_since"_L1))
+    for (const RequestTarget &member : members) {
+        if (member.draft.overwriteNewer.value_or(false))
             names.append(core::quoted(member.name));
     }
     if (!names.isEmpty())
@@ -293,38 +324,44 @@ bool isUndoneWithSet(Session &session, const QUuid &id)
     return request.set && request.isPatch();
 }
 
+int submitAcceptedUndo(Session &session, const Invocation &given, const QUuid &undone,
+                       const api::UndoPreview &accepted, client::RequestDraft draft)
+{
+    auto made = sendUndo(session, given, undone, accepted, draft);
+    while (!made && canAsk() && asksForOtherReason(session, given, made.error(), draft))
+        made = sendUndo(session, given, undone, accepted, draft);
+    return finishSubmission(session, given, session.orStop(std::move(made)));
+}
+
 int undoSet(Session &session, const Invocation &given, const QUuid &id,
             const client::RequestDraft &draft)
 {
     const bool overwrites = given.has(u"--anyway"_s);
     // Without --set, the user probably wants to retry one member, not to undo the others again.
     const bool repeatsUndos = overwrites && given.has(u"--set"_s);
-    SkippedMembers skipped;
-    const std::vector<UndoableMember> members =
-        undoableMembersOf(session, finishedChangesOf(session, id), repeatsUndos, skipped);
+    const VisibleSet set = finishedChangesOf(session, id);
+    SkippedMembers skipped{.notes = SecretNotes(static_cast<std::size_t>(set.state.size)),
+                           .hidden = set.state.counts.total() - std::ssize(set.members)};
+    RequestTargets members =
+        possibleUndos(session, set, undosOf(set, draft, repeatsUndos, skipped), skipped);
     if (members.empty()) {
-        std::ranges::for_each(skipped.lines, printError);
+        std::ranges::for_each(skipped.lines(), printError);
         stop(u"Nothing in this set can be undone."_s, exit_codes::conflict);
     }
     if (!overwrites)
         stopAtNewerValues(members);
+    if (const auto open = set.state.openUndoId)
+        confirmWarnings(session, given, QStringList{u"Warning: "_s + openUndoText(*open)},
+                        Concern::Routine);
     confirmPartialUndo(session, given, members, skipped);
-    RequestTargets targets;
-    for (const UndoableMember &member : members)
-        targets.push_back({.draft = draft, .name = member.name});
-    QString reason = draft.justification;
-    return submitChangesTogether(
-        session, given, targets, [&](std::size_t at, client::RequestDraft own) {
-            own.justification = reason;
-            const auto send = [&] {
-                return sendUndo(session, given, members[at].id, members[at].preview, own);
-            };
-            auto made = send();
-            while (!made && canAsk() && asksForOtherReason(session, given, made.error(), own))
-                made = send();
-            reason = own.justification;
-            return made;
-        });
+    if (members.size() > 1) {
+        refuseOrderOption(given);
+        return submitChangesTogether(session, given, members,
+                                     [&] { return setOf(client::SetType::Undo, members); });
+    }
+    const client::RequestDraft &only = members.front().draft;
+    return submitAcceptedUndo(session, given, only.undoesId.value(),
+                              {.overwriteNewer = only.overwriteNewer}, draft);
 }
 
 } // namespace sb::cli

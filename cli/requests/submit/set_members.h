@@ -32,6 +32,9 @@ void stopAtKeysOfFolder(Session &session, const client::RequestDraft &draft,
 /// the original change and returns false.
 [[nodiscard]] bool isUndoneWithSet(Session &session, const QUuid &id);
 
+/// Requests an undo of one change, whose preview the user has accepted. Returns the exit code.
+[[nodiscard]] int submitAcceptedUndo(Session &session, const Invocation &given, const QUuid &undone,
+                                     const api::UndoPreview &accepted, client::RequestDraft draft);
 /// Requests a new set that undoes the written members of the set that `id` belongs to. `draft` has
 /// the reason and the time. Returns the exit code.
 [[nodiscard]] int undoSet(Session &session, const Invocation &given, const QUuid &id,

@@ -2,20 +2,25 @@
 
 #include "cli/core/value_text.h"
 #include "cli/locks/own_orders.h"
+#include "cli/locks/plain_question.h"
+#include "cli/locks/signed_requests.h"
+#include "cli/requests/submit/set_checks.h"
 #include "cli/requests/view/key_view.h"
 #include "cli/requests/view/request_view.h"
+#include "cli/requests/view/secret_notes.h"
 #include "cli/requests/watch/request_watch.h"
 #include "cli/terminal/interruption.h"
+#include "cli/terminal/questions.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/provider_types.h"
+#include "shared/api/request_text.h"
 #include "shared/api/request_warnings.h"
-#include "shared/api/secret_size.h"
-#include "shared/api/store_rules.h"
 #include "shared/client/call_series.h"
 #include "shared/core/uuid_text.h"
-#include "shared/core/wording.h"
+#include "shared/lock/distrust.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace sb::cli {
 
@@ -29,88 +34,72 @@ QString shortIdOf(const QUuid &id)
     return shortenedId(core::toText(id));
 }
 
-client::ApiResult<void> checkMember(Session &session, client::RequestDraft draft, std::size_t size)
-{
-    if (size > 1)
-        draft.setSize = static_cast<std::int64_t>(size);
-    return session.tryCall(session.requests().checkPatch, draft,
-                           QStringList{api::valueKey.toString()});
-}
-
-[[noreturn]] void stopAtRefusedChange(Session &session, const RequestTarget &target,
-                                      const client::ApiError &error)
-{
-    const int exitCode = session.reportCause(error);
-    stop(terminalSafe(u"The change to %1 can't be requested, so no changes were requested."_s.arg(
-             core::quoted(target.name))),
-         exitCode);
-}
-
-/// Withdraws the members submitted so far. For changes, withdrawing one ends the whole set. Reads
-/// are withdrawn individually.
-void withdrawSet(Session &session, const std::vector<AccessRequest> &members)
-{
-    if (members.empty())
-        return;
-    const AccessRequest &first = members.front();
-    const auto withdraw = [&](const AccessRequest &one) {
-        return withdrawRequest(session, one.id);
-    };
-    if (first.isPatch() ? withdraw(first)
-                        : std::ranges::count_if(members, withdraw) == std::ssize(members))
-        printError(u"The set %1 was withdrawn, so nothing will be %2."_s.arg(
-            shortIdOf(first.id), first.isPatch() ? u"written"_s : u"revealed"_s));
-}
-
-void stopIfInterrupted()
+client::ApiResult<VisibleSet> trySubmitSet(Session &session, const RequestTargets &targets,
+                                           const client::SetDraft &set)
 {
     if (Interruption::hasCome())
-        stop(u"Interrupted."_s, exit_codes::refused);
-}
-
-/// Appends the new request to `members`. Ends the command unless the server added it to the set.
-void addMember(Session &session, const RequestTarget &target, client::ApiResult<AccessRequest> made,
-               std::vector<AccessRequest> &members)
-{
-    if (!made) {
-        const QString refused = members.empty()
-                                    ? u"Nothing was requested. The first secret, %1, was refused:"_s
-                                    : u"Not requested: %1"_s;
-        printError(
-            terminalSafe((client::mayHaveWorked(made.error())
-                              ? u"May have been requested: %1. To check: sbctl request list"_s
-                              : refused)
-                             .arg(target.name)));
-        throw Stop{session.reportCause(made.error())};
+        stop(u"Interrupted. The set was not requested."_s, exit_codes::refused);
+    auto made = session.tryCall(session.requests().submitSet, set, client::makeIdempotencyKey());
+    if (!made)
+        return client::apiFailure(made);
+    std::vector<AccessRequest> &members = made->items;
+    if (members.size() != targets.size() ||
+        !std::ranges::all_of(
+            members, [](const AccessRequest &member) { return member.set && member.setId; }))
+        stop(u"The server did not return the whole set. To check it, run: sbctl request list"_s,
+             exit_codes::unavailable);
+    for (std::size_t at = 0; at < members.size(); ++at) {
+        orRefuse(lock::checkNewId(keptOrderOf(members[at].id), std::nullopt));
+        if (targets[at].isAcceptedAsNew)
+            api::removeWarning(members[at], u"unseen_secret");
+        labelIfNew(targets[at], members[at]);
     }
-    members.push_back(std::move(*made));
-    const AccessRequest &member = members.back();
-    if (target.isAcceptedAsNew)
-        api::removeWarning(members.back(), u"unseen_secret");
-    labelIfNew(target, members.back());
-    if (!member.set || member.setId != members.front().id)
-        stop(u"The server did not add request %1 to the set."_s.arg(shortIdOf(member.id)),
-             exit_codes::refused);
+    return VisibleSet{.state = members.front().set.value(), .members = std::move(members)};
 }
 
-/// Prints each warning once, and lists the affected secrets unless it applies to all of them.
+/// Returns the error that the member at `index` would have caused on its own.
+client::ApiError errorOfMember(client::ApiError refusal, std::size_t index)
+{
+    const QString prefix = u"/requests/%1"_s.arg(index);
+    for (core::ErrorDetail &detail : refusal.error.details)
+        detail.pointer = detail.pointer.mid(prefix.size());
+    refusal.error.message.remove(u"requests[%1]."_s.arg(index));
+    return refusal;
+}
+
+[[noreturn]] void stopAtFailedSet(Session &session, const RequestTargets &targets,
+                                  const client::ApiError &error)
+{
+    if (const auto index = client::refusedMemberOf(error); index && *index < targets.size())
+        stopAtRefusedMember(session, targets[*index], errorOfMember(error, *index));
+    const int exitCode = session.reportCause(error);
+    stop(
+        client::mayHaveWorked(error)
+            ? u"Either the whole set was requested, or none of it. To check, run: sbctl request list"_s
+            : u"The set was not requested."_s,
+        exitCode);
+}
+
+[[noreturn]] void withdrawInterruptedSet(Session &session, const VisibleSet &set)
+{
+    const auto ids =
+        set.members | std::views::transform(&AccessRequest::id) | std::ranges::to<std::vector>();
+    stop(
+        (withdrawRequests(session, {ids.begin(), ids.end()}) > 0
+             ? u"Interrupted. The set %1 was withdrawn, so nothing will be written."_s
+             : u"Interrupted, but the whole set had already been requested. To check it, run: sbctl show %1"_s)
+            .arg(shortIdOf(set.state.id)),
+        exit_codes::refused);
+}
+
 void printSharedWarnings(const std::vector<AccessRequest> &members)
 {
-    QStringList texts;
-    QHash<QString, QStringList> secrets;
+    SecretNotes notes(members.size());
     for (const AccessRequest &member : members) {
-        for (const QString &text : api::warningLines(member)) {
-            if (!secrets.contains(text))
-                texts.append(text);
-            secrets[text].append(member.shownName());
-        }
+        for (const QString &text : api::warningLines(member))
+            notes.add(member.shownName(), QStringList{u"Warning: "_s + terminalSafe(text)});
     }
-    for (const QString &text : texts) {
-        const QStringList &names = secrets[text];
-        print(terminalSafe(names.size() == std::ssize(members)
-                               ? QString(u"Warning: "_s + text)
-                               : u"Warning for %1: %2"_s.arg(core::enumeration(names), text)));
-    }
+    std::ranges::for_each(notes.lines(), print);
 }
 
 void showSetToPerson(const VisibleSet &set, bool suggestsWatch)
@@ -137,168 +126,170 @@ void showSetToPerson(const VisibleSet &set, bool suggestsWatch)
 void showSetToProgram(Session &session, const VisibleSet &set, bool waits)
 {
     printSubmittedSet(set, printError);
-    for (const AccessRequest &member : set.members)
-        warnOfMember(member);
+    warnOfMembers(set);
     // JSON output must be a single document, so with --wait it only contains the final result.
     if (waits && session.form() == OutputForm::Json)
         return;
-    // Fetch the request again, because the response to its submission described the set before it
-    // was complete. Fall back to that response if the server has just become unavailable.
+    // Fetch the request again, because only its details include fields such as `approvals`. Fall
+    // back to the response if the server has just become unavailable.
     const AccessRequest &first = set.members.front();
     (void)showRequest(session, fetchRequest(session, first.id).value_or(first));
 }
 
+int finishSet(Session &session, const Invocation &given, const VisibleSet &set)
+{
+    const bool waits = given.has(waitOption().name);
+    if (isForPrograms(session))
+        showSetToProgram(session, set, waits);
+    else
+        showSetToPerson(set, !waits);
+    // A set that needs no approvals starts right away, and can fail.
+    return waits ? watchRequest(session, set.state.id) : reportFailure(set.members.back());
+}
+
+/// Returns those of `ids` that can still be withdrawn, and warns about the others that are open.
+client::ApiResult<QStringList> withdrawableAmong(Session &session, const QStringList &ids)
+{
+    const auto preview = session.tryCall(session.requests().previewDecision,
+                                         {.action = api::DecisionAction::Withdraw,
+                                          .requestIds = ids,
+                                          .include = api::Inclusion::None});
+    if (!preview)
+        return client::apiFailure(preview);
+    QStringList withdrawable;
+    SecretNotes left(preview->items.size());
+    for (const api::DecisionItem &item : preview->items) {
+        const AccessRequest &request = item.request;
+        if (!ids.contains(core::toText(request.id)))
+            continue;
+        if (item.isDecidable())
+            withdrawable.append(core::toText(request.id));
+        else if (request.isPending() || request.status == api::RequestStatus::Approved ||
+                 request.isReadyToReveal())
+            left.add(request.shownName(),
+                     QStringList{u"Not withdrawn. "_s + terminalSafe(item.whyNot)});
+    }
+    std::ranges::for_each(left.lines(), printError);
+    return withdrawable;
+}
+
 } // namespace
 
-void checkSetSize(qsizetype size)
+VisibleSet submitSet(Session &session, const RequestTargets &targets, const client::SetDraft &set)
 {
-    if (size > api::maxSetSize)
-        stop(u"You can request up to %1 secrets together, and these are %2. Nothing was "
-             u"requested."_s.arg(api::maxSetSize)
-                 .arg(size));
+    auto made = trySubmitSet(session, targets, set);
+    if (!made)
+        stopAtFailedSet(session, targets, made.error());
+    return std::move(*made);
 }
 
-void checkFitsOneSet(const RequestTargets &targets)
+int submitChangesTogether(Session &session, const Invocation &given, RequestTargets &targets,
+                          const std::function<client::SetDraft()> &makeSet)
 {
-    if (targets.size() < 2)
-        return;
-    checkSetSize(std::ssize(targets));
-    const RequestTarget &first = targets.front();
-    const auto refuse = [&](const RequestTarget &other, const QString &difference) {
-        stop(terminalSafe(u"%1 and %2 are in different %3, so they can't be decided together. "
-                          u"Request them separately."_s.arg(core::quoted(first.name),
-                                                            core::quoted(other.name), difference)),
-             exit_codes::refused);
-    };
-    for (const RequestTarget &target : targets) {
-        const client::RequestDraft &draft = target.draft;
-        if (lockOf(draft))
-            stop(terminalSafe(u"%1 is locked, so it can't be decided together with other secrets. "
-                              u"Request it separately."_s.arg(core::quoted(target.name))),
-                 exit_codes::refused);
-        if (draft.targetProviderType != first.draft.targetProviderType ||
-            draft.clusterName != first.draft.clusterName)
-            refuse(target, u"stores"_s);
-        if (draft.project != first.draft.project || draft.environment != first.draft.environment)
-            refuse(target, u"environments"_s);
-    }
-}
-
-void checkChangesEarly(Session &session, const RequestTargets &targets)
-{
-    for (const RequestTarget &target : targets) {
-        const auto checked = checkMember(session, target.draft, targets.size());
-        if (!checked && !isAboutReason(checked.error()))
-            stopAtRefusedChange(session, target, checked.error());
-    }
-}
-
-void checkChanges(Session &session, const Invocation &given, RequestTargets &targets,
-                  const QString &reasonSuffix)
-{
-    for (std::size_t at = 0; at < targets.size();) {
-        client::RequestDraft draft = targets[at].draft;
-        draft.justification = QString(draft.justification + reasonSuffix).trimmed();
-        const auto checked = checkMember(session, draft, targets.size());
-        if (checked) {
-            ++at;
-            continue;
-        }
-        if (!asksForOtherReason(session, given, checked.error(), draft))
-            stopAtRefusedChange(session, targets[at], checked.error());
-        // Each secret may have its own rule, so start over and check the new reason for all of
-        // them.
-        for (RequestTarget &target : targets)
-            target.draft.justification = draft.justification;
-        at = 0;
-    }
-}
-
-void checkValueOfMember(const RequestTarget &target, const core::SecretBytes &value)
-{
-    const QString &type = target.draft.targetProviderType;
-    const QString key = api::valueKey.toString();
-    QString fault = api::validateStoreValue(type, key, value, 1);
-    if (fault.isEmpty())
-        fault = api::validateStoreSize(type, {{.key = key, .bytes = value.view()}});
-    if (!fault.isEmpty())
-        stop(terminalSafe(u"%1: %2 No changes were requested."_s.arg(target.name, fault)),
-             exit_codes::refused);
-}
-
-VisibleSet submitSet(Session &session, const RequestTargets &targets, const SendMember &send)
-{
-    std::vector<AccessRequest> members;
-    try {
-        for (const RequestTarget &target : targets) {
-            stopIfInterrupted();
-            client::RequestDraft draft = target.draft;
-            if (members.empty())
-                draft.setSize = std::ssize(targets);
-            else
-                draft.setId = members.front().id;
-            addMember(session, target, send(members.size(), draft), members);
-        }
-        stopIfInterrupted();
-    } catch (const Stop &) {
-        withdrawSet(session, members);
-        throw;
-    }
-    return {.state = members.back().set.value(), .members = members};
-}
-
-int submitChangesTogether(Session &session, const Invocation &given, const RequestTargets &targets,
-                          const SendMember &send)
-{
-    if (targets.size() == 1)
-        return submitEach(session, given, targets,
-                          [&](const client::RequestDraft &draft) { return send(0, draft); });
-    const bool waits = given.has(waitOption().name);
-    QUuid id;
-    {
+    const auto submit = [&](const client::SetDraft &set) {
         // Ctrl+C during the submission withdraws the set. After that, it only ends the wait.
         const Interruption interruption;
-        const VisibleSet set = submitSet(session, targets, send);
-        id = set.state.id;
-        if (isForPrograms(session))
-            showSetToProgram(session, set, waits);
-        else
-            showSetToPerson(set, !waits);
-        // Without approvals, the last submission starts the set, and can fail it.
-        if (!waits)
-            return reportFailure(set.members.back());
+        auto made = trySubmitSet(session, targets, set);
+        if (made && Interruption::hasCome())
+            withdrawInterruptedSet(session, *made);
+        if (!made && (Interruption::hasCome() || !client::refusedMemberOf(made.error())))
+            stopAtFailedSet(session, targets, made.error());
+        return made;
+    };
+    // An undo's targets have no state, and only ask for a reason at a terminal.
+    const bool mayAsk = targets.front().state || canAsk();
+    for (;;) {
+        const auto made = submit(makeSet());
+        if (made)
+            return finishSet(session, given, *made);
+        const auto refusal =
+            errorOfMember(made.error(), client::refusedMemberOf(made.error()).value());
+        if (!mayAsk || !asksForOtherSetReason(session, given, refusal, targets))
+            stopAtFailedSet(session, targets, made.error());
     }
-    return watchRequest(session, id);
+}
+
+int submitWholeValues(Session &session, const Invocation &given, RequestTargets targets,
+                      const std::vector<client::PatchValue> &values, const QString &reasonSuffix)
+{
+    const auto setWithValues = [&](const RequestTargets &current) {
+        client::SetDraft set = setOf(client::SetType::Patch, current, reasonSuffix);
+        for (std::size_t at = 0; at < values.size(); ++at)
+            set.members[at].values.push_back({.keyName = api::valueKey.toString(),
+                                              .value = values[at].value.clone(),
+                                              .generate = values[at].generate,
+                                              .ask = values[at].ask});
+        return set;
+    };
+    if (targets.size() == 1) {
+        keepValuesOutOfReason(session, given, targets, values);
+        return submitEach(session, given, targets, [&](const client::RequestDraft &draft) {
+            const client::SetDraft set = setWithValues({{.draft = draft}});
+            const client::SetMemberDraft &only = set.members.front();
+            return sendRequest(session, only.draft, {.values = &only.values},
+                               targets.front().typed);
+        });
+    }
+    if (lock::carriesValue(values)) {
+        for (const RequestTarget &target : targets)
+            confirmPlain({lock::typedLocationOf(target.draft)}, target.typed);
+    }
+    return submitChangesTogether(session, given, targets, [&] {
+        keepValuesOutOfReason(session, given, targets, values);
+        return setWithValues(targets);
+    });
 }
 
 void printSubmittedSet(const VisibleSet &set, void (*printLine)(const QString &))
 {
     printLine(u"Requested "_s + setTitle(set));
+    const auto isPlainRead = [](const AccessRequest &member) {
+        return !member.isPatch() && isPlainValue(member);
+    };
+    // Reads of whole values differ only in their names, which fit in one paragraph.
+    if (std::ranges::all_of(set.members, isPlainRead)) {
+        QStringList names;
+        for (const AccessRequest &member : set.members)
+            names.append(member.shownName());
+        return printLine(u"  "_s + terminalSafe(names.join(u", "_s)));
+    }
     for (const QString &line : memberLines(set.members))
         printLine(u"  "_s + line);
 }
 
-void warnOfMember(const AccessRequest &member)
+void warnOfMembers(const VisibleSet &set)
 {
-    QStringList lines = keyDoubts(member.keyChanges.value_or(api::KeyChanges()));
-    for (const QStringView code : {u"unseen_secret", u"deleted_secret"}) {
-        if (const auto text = api::findWarning(member, code); text && !member.isPatch())
-            lines.append(u"Warning: "_s + terminalSafe(*text));
-    }
-    for (const QString &line : lines)
-        printError(u"%1: %2"_s.arg(terminalSafe(member.shownName()), line));
+    SecretNotes notes(set.members.size());
+    for (const AccessRequest &member : set.members)
+        notes.add(member.shownName(), keyWarnings(member));
+    std::ranges::for_each(notes.lines(), printError);
 }
 
-bool withdrawRequest(Session &session, const QUuid &id)
+qsizetype withdrawRequests(Session &session, const QList<QUuid> &ids)
 {
-    const auto withdrawn =
-        session.tryCall(session.requests().cancel, id, client::makeIdempotencyKey());
+    QStringList named;
+    for (const QUuid &id : ids)
+        named.append(core::toText(id));
+    // A decision covers all its requests or none, so leave out any that have ended by now.
+    const auto open = named.size() > 1 ? withdrawableAmong(session, named)
+                                       : client::ApiResult<QStringList>(named);
+    if (open && open->isEmpty())
+        return 0;
+    const auto withdrawn = open.and_then(
+        [&](const QStringList &chosen) -> client::ApiResult<client::Page<AccessRequest>>::Base {
+            return session.tryCall(session.requests().decide,
+                                   {.action = api::DecisionAction::Withdraw, .requestIds = chosen},
+                                   client::makeIdempotencyKey());
+        });
     if (withdrawn)
-        return true;
+        return std::ssize(withdrawn->items);
     (void)session.reportCause(withdrawn.error());
-    printError(u"The request may still be open. To withdraw it, run: sbctl request cancel "_s +
-               shortIdOf(id));
-    return false;
+    printError(
+        (ids.size() == 1
+             ? u"The request may still be open. To withdraw it, run: sbctl request cancel %1"_s
+             : u"The set may still be open. To withdraw it, run: sbctl request cancel %1 --set"_s)
+            .arg(shortIdOf(ids.first())));
+    return 0;
 }
 
 } // namespace sb::cli

@@ -1,4 +1,5 @@
-// Submits several requests as one set, so that they are decided together.
+// Submits several requests as one set, so that they are decided together. The server creates all
+// of them or none.
 #pragma once
 
 #include "cli/requests/submit/request_targets.h"
@@ -6,43 +7,29 @@
 
 namespace sb::cli {
 
-/// Ends the command if a set can't have that many members.
-void checkSetSize(qsizetype size);
-
-/// Ends the command unless the secrets can be in one set. A single target always passes.
-void checkFitsOneSet(const RequestTargets &targets);
-
-/// Ends the command if the server would refuse one of these whole-value changes. If it only rejects
-/// the reason, the user is prompted for another. `reasonSuffix` is appended to the reason.
-void checkChanges(Session &session, const Invocation &given, RequestTargets &targets,
-                  const QString &reasonSuffix = {});
-/// Like checkChanges(), but for use before the user enters values or a reason, so errors about the
-/// reason are ignored.
-void checkChangesEarly(Session &session, const RequestTargets &targets);
-/// Ends the command if the target's store can't hold this value. checkChanges() can't detect that,
-/// because it sends no values.
-void checkValueOfMember(const RequestTarget &target, const core::SecretBytes &value);
-
-/// Sends the request for the target at the given index.
-using SendMember =
-    std::function<client::ApiResult<api::AccessRequest>(std::size_t, const client::RequestDraft &)>;
-
-/// Submits two or more targets as a set, and returns its members in the same order. If one fails or
-/// the user interrupts, withdraws the others and ends the command.
+/// Submits a set with one member per target, or ends the command. Call this while an Interruption
+/// exists, so that Ctrl+C can't leave the user unsure whether it was submitted.
 [[nodiscard]] VisibleSet submitSet(Session &session, const RequestTargets &targets,
-                                   const SendMember &send);
-
-/// Submits the changes as a set, or a single one as an ordinary request. Shows the result, and
-/// waits if --wait is given. Returns the exit code.
+                                   const client::SetDraft &set);
+/// Submits the set of changes that `makeSet` builds from `targets`, asking for another reason if
+/// the server rejects it. Shows the result, and waits if --wait is given. Returns the exit code.
 [[nodiscard]] int submitChangesTogether(Session &session, const Invocation &given,
-                                        const RequestTargets &targets, const SendMember &send);
+                                        RequestTargets &targets,
+                                        const std::function<client::SetDraft()> &makeSet);
+/// Like submitChangesTogether(), for changes that set each target's whole value to its element of
+/// `values`. A single target becomes an ordinary request. `reasonSuffix` is appended to the reason.
+[[nodiscard]] int submitWholeValues(Session &session, const Invocation &given,
+                                    RequestTargets targets,
+                                    const std::vector<client::PatchValue> &values,
+                                    const QString &reasonSuffix = {});
 
-/// Prints the set's title and one line per secret.
+/// Prints the set's title and its secrets.
 void printSubmittedSet(const VisibleSet &set, void (*printLine)(const QString &));
-/// Prints to standard error the warnings about a member that only become known once it's submitted.
-void warnOfMember(const api::AccessRequest &member);
+/// Prints to standard error the warnings that only become known once the set is submitted.
+void warnOfMembers(const VisibleSet &set);
 
-/// Withdraws a request. On failure, warns that it may still be open and returns false.
-[[nodiscard]] bool withdrawRequest(Session &session, const QUuid &id);
+/// Withdraws one request, or those of the given members of a set that can still be withdrawn.
+/// Returns how many were withdrawn, and warns about any that may still be open.
+[[nodiscard]] qsizetype withdrawRequests(Session &session, const QList<QUuid> &ids);
 
 } // namespace sb::cli

@@ -17,12 +17,12 @@
 #include "cli/requests/view/request_view.h"
 #include "cli/terminal/terminal_text.h"
 #include "cli/terminal/time_input.h"
-#include "shared/api/alike_requests.h"
 #include "shared/api/later_text.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/store_rules.h"
 #include "shared/core/clock.h"
 #include "shared/core/uuid_text.h"
+#include "shared/core/wording.h"
 #include "shared/lock/distrust.h"
 #include "shared/model/request_warning.h"
 
@@ -142,10 +142,6 @@ RequestDraft correctionOf(Session &session, const Invocation &given, const Acces
     draft.correctsId = earlier.id;
     // Targets may have moved the secret to another project or environment in the meantime.
     draft.environment.reset();
-    // A correction replaces a member of its set, so it must not ask to join the set as an
-    // additional one.
-    draft.setId.reset();
-    draft.setSize.reset();
     if (given.has(atOnceOption) && given.has(notBeforeOption))
         stop(u"Use either %1 or %2."_s.arg(atOnceOption, notBeforeOption));
     if (given.has(atOnceOption))
@@ -288,7 +284,8 @@ ApiResult<AccessRequest> correctRead(Session &session, const Invocation &given,
 
 /// Submits an undo of the request `undone`. `draft` provides the justification, the earliest time
 /// and the request being corrected.
-int submitUndo(Session &session, const Invocation &given, const QUuid &undone, RequestDraft draft)
+int submitUndo(Session &session, const Invocation &given, const QUuid &undone,
+               const RequestDraft &draft)
 {
     // Check the preview first, because a workflow without approvers would write before anyone could
     // read the warning.
@@ -296,10 +293,7 @@ int submitUndo(Session &session, const Invocation &given, const QUuid &undone, R
     if (preview.warnings.contains("changed_since"_L1) && !given.has(anywayOption))
         stop(model::warningText(u"changed_since"_s) +
              u" If this is intended, add %1."_s.arg(anywayOption));
-    auto made = sendUndo(session, given, undone, preview, draft);
-    while (!made && canAsk() && asksForOtherReason(session, given, made.error(), draft))
-        made = sendUndo(session, given, undone, preview, draft);
-    return finishSubmission(session, given, session.orStop(std::move(made)));
+    return submitAcceptedUndo(session, given, undone, preview, draft);
 }
 
 int requestUndo(Session &session, const Invocation &given)
@@ -354,6 +348,24 @@ void checkCorrectsUndo(const Invocation &given, const std::vector<Option> &optio
     }
 }
 
+/// Warns that a correction ends the links for values that haven't been entered yet.
+void confirmEndOfLinks(const Session &session, const Invocation &given,
+                       const AccessRequest &earlier)
+{
+    QStringList keys;
+    for (const api::AskedValue &asked : earlier.askedValues) {
+        if (asked.isByLink() && !asked.enteredAt)
+            keys.append(core::quoted(asked.keyName));
+    }
+    if (!keys.isEmpty())
+        confirmWarnings(
+            session, given,
+            QStringList{terminalSafe(
+                u"Warning: Any links that you sent for %1 will stop working. To create new ones, run “sbctl value link” for the corrected request."_s
+                    .arg(core::enumeration(keys)))},
+            Concern::Routine);
+}
+
 int correct(Session &session, const Invocation &given, const std::vector<Option> &options)
 {
     session.requireLogin();
@@ -378,6 +390,7 @@ int correct(Session &session, const Invocation &given, const std::vector<Option>
         stop(anywayOption + u" only applies to an undo."_s);
     const RequestDraft draft = correctionOf(session, given, earlier);
     confirmReasonOfMember(session, given, earlier, draft.justification);
+    confirmEndOfLinks(session, given, earlier);
     if (earlier.undoesId)
         return submitUndo(session, given, *earlier.undoesId, draft);
     // Without a kept order, the keys, time and justification would come from the server, and would
@@ -432,8 +445,8 @@ Command correctCommand(std::vector<Option> options)
 
 QStringList withFurtherSecrets(const Invocation &given, const QString &first)
 {
-    if (given.options.value(alsoOption).size() >= api::maxAtOnce)
-        stop(u"You can request up to %1 secrets at a time."_s.arg(api::maxAtOnce));
+    if (given.options.value(alsoOption).size() >= api::maxDecidedTogether)
+        stop(u"You can request up to %1 secrets at a time."_s.arg(api::maxDecidedTogether));
     QStringList secrets = QStringList{first} + given.options.value(alsoOption);
     secrets.removeDuplicates();
     return secrets;

@@ -177,9 +177,11 @@ lock::Secrets prepareForValues(Session &session, const RequestTargets &targets,
     for (const RequestTarget &target : targets) {
         secrets.push_back(lock::typedLocationOf(target.draft));
         if (!lockOf(target.draft))
-            checkHasLock(fetchPreview(session,
-                                      previewDraftOf(target.draft, api::RequestType::Patch, {}),
-                                      QDeadlineTimer()),
+            checkHasLock(target.preview ? *target.preview
+                                        : fetchPreview(session,
+                                                       previewDraftOf(target.draft,
+                                                                      api::RequestType::Patch, {}),
+                                                       QDeadlineTimer()),
                          target.draft);
     }
     return confirmPlain(secrets, typed);

@@ -15,7 +15,6 @@
 #include "shared/core/clock.h"
 #include "shared/core/person_text.h"
 #include "shared/core/uuid_text.h"
-#include "shared/core/wording.h"
 
 #include <algorithm>
 #include <functional>
@@ -32,28 +31,26 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The requests that one row represents: a single request, or members of a set.
-using RequestRow = std::vector<api::AccessRequest>;
+using SimilarRequests = std::vector<api::AccessRequest>;
 
-/// Groups requests into rows, in order of first appearance. A set's members share a row, except for
-/// corrected requests.
-std::vector<RequestRow> rowsOfRequests(const std::vector<api::AccessRequest> &requests)
+/// Groups the routine requests that have the same similarity key, in order of first appearance.
+/// Every other request is a group of its own.
+std::vector<SimilarRequests> groupsOfSimilar(const std::vector<api::AccessRequest> &requests)
 {
-    std::vector<RequestRow> rows;
-    QHash<QUuid, std::size_t> rowOfSet;
+    std::vector<SimilarRequests> groups;
+    QHash<QString, std::size_t> groupOfKey;
     for (const api::AccessRequest &request : requests) {
-        const bool isFolded = request.set && !request.correctedById;
-        const std::size_t at =
-            isFolded ? rowOfSet.value(request.set->id, rows.size()) : rows.size();
-        if (isFolded)
-            rowOfSet.insert(request.set->id, at);
-        if (at == rows.size())
-            rows.emplace_back();
-        rows[at].push_back(request);
+        const QString key = request.summary && request.summary->isRoutine
+                                ? request.summary->similarityKey
+                                : QString();
+        const std::size_t at = groupOfKey.value(key, groups.size());
+        if (!key.isEmpty())
+            groupOfKey.insert(key, at);
+        if (at == groups.size())
+            groups.emplace_back();
+        groups[at].push_back(request);
     }
-    for (RequestRow &row : rows)
-        std::ranges::stable_sort(row, {}, &api::AccessRequest::createdAt);
-    return rows;
+    return groups;
 }
 
 std::vector<api::AccessRequest> requestsOfPage(const QJsonArray &page)
@@ -64,59 +61,18 @@ std::vector<api::AccessRequest> requestsOfPage(const QJsonArray &page)
     return requests;
 }
 
-/// Returns whether the row has only some of a set's members, and all of those have running timed
-/// access. In that case, the row must not count the other members, because their access may have
-/// ended.
-bool isPartOfAccess(const RequestRow &row)
+/// Returns the title of a request, or of its whole set if the list folds sets.
+QString rowTitle(const api::AccessRequest &request, bool isSet)
 {
-    const core::Timestamp now = core::SystemClock().now();
-    return row.front().set && std::cmp_less(row.size(), row.front().set->size) &&
-           std::ranges::all_of(row, [&](const api::AccessRequest &member) {
-               return api::hasRunningAccess(member, now);
-           });
-}
-
-QString rowTitle(const RequestRow &row)
-{
-    const api::AccessRequest &request = row.front();
-    if (row.size() > 1) {
-        api::RequestSet set = request.set.value();
-        if (isPartOfAccess(row)) {
-            set.size = static_cast<int>(row.size());
-            set.action = u"read %1 secrets"_s.arg(set.size);
-        }
-        return setTitle({.state = set, .members = row});
-    }
     if (!request.summary)
         return requestTitle(request);
-    return terminalSafe((request.deletesOrRestores() ? u"%1: %2 %3"_s : u"%1: %2 in %3"_s)
-                            .arg(shortenedId(core::toText(request.id)), request.summary->action,
-                                 request.summary->place));
-}
-
-/// Lists the row's secrets, for example as `a, b, c and 9 more`.
-QString secretsOfRow(const RequestRow &row, const api::RequestSet &set)
-{
-    constexpr std::size_t maxNames = 3;
-    QStringList names;
-    for (std::size_t at = 0; at < std::min(row.size(), maxNames); ++at)
-        names.append(terminalSafe(row[at].shownName()));
-    const qsizetype total = isPartOfAccess(row) ? std::ssize(row) : set.counts.total();
-    if (const qsizetype more = total - names.size(); more > 0)
-        names.append(u"%1 more"_s.arg(more));
-    return core::enumeration(names);
-}
-
-/// Returns the tags of all the row's requests, each once.
-QStringList tagsOfRow(const RequestRow &row)
-{
-    QStringList tags;
-    for (const api::AccessRequest &request : row)
-        tags += bracketedTags(request);
-    if (const auto &set = row.front().set; set && (row.size() == 1 || isPartOfAccess(row)))
-        tags.append(u"[in a set of %1]"_s.arg(set->size));
-    tags.removeDuplicates();
-    return tags;
+    // A set's place is either a folder or a list of its secrets.
+    const bool listsSecrets = isSet && !request.summary->place.endsWith(u'/');
+    const QString pattern = request.deletesOrRestores() ? u"%1: %2 %3"_s
+                            : listsSecrets              ? u"%1: %2: %3"_s
+                                                        : u"%1: %2 in %3"_s;
+    return terminalSafe(pattern.arg(shortenedId(core::toText(request.id)), request.summary->action,
+                                    request.summary->place));
 }
 
 /// Returns the tag that marks a request as scheduled, or an empty string.
@@ -128,22 +84,28 @@ QString laterTagOf(const api::AccessRequest &request)
     return tag == summary.tags.end() ? QString() : u"[%1]"_s.arg(terminalSafe(tag->text));
 }
 
-QString statusOfRow(const RequestRow &row)
+/// Returns the status of the set that `entry` stands for.
+QString statusOfFoldedSet(const api::AccessRequest &entry)
 {
-    const QString status = statusText(row.front());
-    const auto isSame = [&](const api::AccessRequest &each) { return statusText(each) == status; };
-    if (row.size() == 1)
-        return status;
-    // Each access starts with its own first reveal, so show the one that lasts longest.
-    const auto &longest = *std::ranges::max_element(row, {}, [](const api::AccessRequest &each) {
-        return each.accessIsRunning.value_or(false) ? each.accessEndsAt : std::nullopt;
-    });
-    if (longest.accessSeconds && api::hasRunningAccess(longest, core::SystemClock().now()))
-        return statusText(longest);
-    const api::RequestSet &set = row.front().set.value();
-    return std::cmp_equal(row.size(), set.size) && std::ranges::all_of(row, isSame)
-               ? status
-               : statusText({.status = statusOfSet(set)});
+    const api::RequestSet &set = entry.set.value();
+    if (!set.statusText.isEmpty())
+        return set.statusText;
+    // The remaining time of an access, or values to reveal, say more than `executed`.
+    const bool hasValues =
+        entry.isReadyToReveal() || api::hasRunningAccess(entry, core::SystemClock().now());
+    return hasValues && set.counts.open() == 0 ? statusText(entry)
+                                               : statusText({.status = set.status});
+}
+
+QString requesterAndAge(const api::AccessRequest &request)
+{
+    return terminalSafe(core::personText(request.requesterName, request.requesterEmail)) + u", "_s +
+           relativeTime(request.createdAt, core::SystemClock().now());
+}
+
+QString quotedReason(const api::AccessRequest &request)
+{
+    return u"“%1”"_s.arg(terminalSafe(request.justification.simplified()));
 }
 
 /// Returns a sentence such as `Waiting for “security” (Ana, Ben).`, or an empty string.
@@ -167,41 +129,57 @@ QString openGroupsText(const api::AccessRequest &request)
 
 /// Prints one row. Only the reason is truncated, and names that are too long wrap to the next line.
 /// The requester's email address is always shown, because a display name could be someone else's.
-void printRequestRows(const RequestRow &row, const QStringList &tagList)
+void printRequestRows(const api::AccessRequest &request, bool isSet, const QStringList &tagList)
 {
-    const api::AccessRequest &request = row.front();
     const int width = terminalWidth().value_or(std::numeric_limits<int>::max());
     const QString indent = u"  "_s;
     const int room = width - cellsOf(indent);
-    QString what = rowTitle(row);
-    const QString who =
-        terminalSafe(core::personText(request.requesterName, request.requesterEmail)) + u", "_s +
-        relativeTime(request.createdAt, core::SystemClock().now());
+    QString what = rowTitle(request, isSet);
     QStringList details;
     if (const QString tags = tagList.join(u' '); cellsOf(what) + 1 + cellsOf(tags) <= width)
         what = QString(what + u' ' + tags).trimmed();
     else if (!tags.isEmpty())
         details = markedRows(tags, room);
-    details += markedRows(who, room);
+    details += markedRows(requesterAndAge(request), room);
     if (!request.justification.isEmpty()) {
-        const QString why = u"“%1”"_s.arg(terminalSafe(request.justification.simplified()));
+        const QString why = quotedReason(request);
         if (const QString both = details.last() + u": "_s + why; cellsOf(both) <= room)
             details.last() = both;
         else
             details.append(cutAtEnd(why, room));
     }
-    if (row.size() > 1) {
+    if (isSet) {
         const api::RequestSet &set = request.set.value();
-        details += markedRows(secretsOfRow(row, set), room);
-        // Spell out the set's state if it's incomplete or was only partly executed, because a
-        // one-word status can't describe that.
-        if (!set.isFull() || (set.counts.executed > 0 && !set.hasSucceeded()))
+        // A short status can't say what failed, who rejected the set, or what was undone.
+        if (!set.statusText.isEmpty() || set.counts.rejected > 0 || request.undo)
             details += markedRows(setStateText(set), room);
     } else if (const QString open = openGroupsText(request); !open.isEmpty()) {
         details += markedRows(terminalSafe(open), room);
     }
     print(markedRows(what, width).join(u'\n'));
     printIndented(details);
+}
+
+/// Prints a heading with the requester, and then one line for each request.
+void printSimilarRequests(const SimilarRequests &requests)
+{
+    const int width = terminalWidth().value_or(std::numeric_limits<int>::max());
+    const int room = width - 2;
+    print(markedRows(u"%1 similar requests from %2"_s.arg(QString::number(requests.size()),
+                                                          requesterAndAge(requests.front())),
+                     width)
+              .join(u'\n'));
+    QString previousReason;
+    for (const api::AccessRequest &request : requests) {
+        printIndented(markedRows(
+            (QStringList{rowTitle(request, false)} + bracketedTags(request)).join(u' '), room));
+        if (std::exchange(previousReason, request.justification) != request.justification)
+            print(u"    "_s + (request.justification.isEmpty()
+                                   ? u"No reason given"_s
+                                   : cutAtEnd(quotedReason(request), room - 2)));
+    }
+    print(u"  To approve them together: sbctl approve %1 --alike"_s.arg(
+        shortenedId(core::toText(requests.front().id))));
 }
 
 QString inboxCountText(std::size_t count, bool hasMore, bool isFiltered)
@@ -225,11 +203,19 @@ void printOwnTasks(Session &session)
     if (!wanted)
         printFailure(u"whether anyone asked you for a value"_s, wanted.error());
     const auto own = session.tryGet(contract::pathOf(contract::routes::requests),
-                                    {{contract::query_names::awaitsMe, u"true"_s}});
+                                    {{contract::query_names::awaitsMe, u"true"_s},
+                                     {contract::query_names::withSummary, u"true"_s},
+                                     {contract::query_names::foldSets, u"true"_s}});
     if (!own)
         return printFailure(u"your own requests"_s, own.error());
     for (const QJsonValue row : own->value.toArray()) {
         const auto request = parsed<api::AccessRequest>(row.toObject());
+        if (request.set) {
+            print(terminalSafe(u"Your set (%1) has %2. To see it, run: sbctl show %3"_s.arg(
+                request.set->action, request.isPending() ? u"a comment"_s : u"values to reveal"_s,
+                shortenedId(core::toText(request.id)))));
+            continue;
+        }
         print((request.isPending()
                    ? u"Your request for %1 has a comment. To read it, run: sbctl show %2"_s
                : api::createsDatabaseUser(request)
@@ -271,20 +257,27 @@ void printSummary(const api::AccessRequest &request)
     print(rows.join(u'\n') + u'\n');
 }
 
-void printRequests(const QJsonArray &rows)
+void printRequests(const QJsonArray &rows, bool foldsSets)
 {
-    for (const RequestRow &row : rowsOfRequests(requestsOfPage(rows))) {
-        const api::AccessRequest &request = row.front();
-        const bool isOpen = request.isPending() || request.status == api::RequestStatus::Approved;
-        QStringList tags{u"[%1]"_s.arg(terminalSafe(statusOfRow(row)))};
-        tags += tagsOfRow(row);
+    for (const api::AccessRequest &request : requestsOfPage(rows)) {
+        const bool isSet = foldsSets && request.set;
+        const auto status = isSet ? request.set->status : request.status;
+        const bool isOpen =
+            status == api::RequestStatus::Pending || status == api::RequestStatus::Approved;
+        QStringList tags{
+            u"[%1]"_s.arg(terminalSafe(isSet ? statusOfFoldedSet(request) : statusText(request)))};
+        tags += bracketedTags(request);
+        if (request.set && !isSet)
+            tags.append(u"[in a set of %1]"_s.arg(request.set->size));
+        if (isSet && request.set->openUndoId)
+            tags.append(u"[undo pending]"_s);
         if (const auto start = api::waitsUntil(request, core::SystemClock().now());
             start && isOpen) {
             tags.removeAll(laterTagOf(request));
             tags.append(u"[not before %1]"_s.arg(api::laterText(*start)));
         }
         tags.removeDuplicates();
-        printRequestRows(row, tags);
+        printRequestRows(request, isSet, tags);
     }
 }
 
@@ -306,12 +299,16 @@ int showInbox(Session &session, const client::JsonResponse &page, bool isFiltere
                              [](const api::AccessRequest &request) {
                                  return request.summary ? request.summary->urgency : 0;
                              });
-    const std::vector<RequestRow> rows = rowsOfRequests(requests);
-    for (const RequestRow &row : rows)
-        printRequestRows(row, tagsOfRow(row));
+    for (const SimilarRequests &group : groupsOfSimilar(requests)) {
+        const api::AccessRequest &first = group.front();
+        if (group.size() > 1)
+            printSimilarRequests(group);
+        else
+            printRequestRows(first, first.set.has_value(), bracketedTags(first));
+    }
     if (!requests.empty())
         print({});
-    print(inboxCountText(rows.size(), !page.nextCursor.isEmpty(), isFiltered));
+    print(inboxCountText(requests.size(), !page.nextCursor.isEmpty(), isFiltered));
     if (!std::ranges::all_of(requests, &api::AccessRequest::isToReview))
         print(u"Next: sbctl show ID, sbctl approve ID, or sbctl reject ID"_s);
     if (std::ranges::any_of(requests, &api::AccessRequest::isToReview)) {

@@ -16,15 +16,16 @@ namespace sb::cli {
 void printSummary(const api::AccessRequest &request);
 
 /// Prints requests in the inbox's format, with their status and in the given order. If a request
-/// has no summary, its row lists its keys. The members of a set share a row.
-void printRequests(const QJsonArray &rows);
+/// has no summary, its row lists its keys. `foldsSets` says whether the list was fetched with
+/// `fold_sets`.
+void printRequests(const QJsonArray &rows, bool foldsSets);
 
 /// Lists the deletes and restores on standard error, because piped output shows them as changes
 /// without keys.
 void noteDeletesAndRestores(const QJsonArray &rows);
 
-/// Prints a few lines for each request of the page, the most urgent first. Returns the exit
-/// code.
+/// Prints a few lines for each request of the page, the most urgent first. The page must
+/// have been fetched with `fold_sets`. Returns the exit code.
 [[nodiscard]] int showInbox(Session &session, const client::JsonResponse &page, bool isFiltered);
 
 } // namespace sb::cli

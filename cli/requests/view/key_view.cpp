@@ -17,7 +17,7 @@ namespace {
 client::ApiResult<api::RequestPreview> tryPreview(Session &session, const api::RequestDraft &draft,
                                                   const QDeadlineTimer &end, bool needsCurrentState)
 {
-    // Check this only once, because a set needs up to 50 previews.
+    // Check this only once, because --also needs up to 50 previews.
     static const bool mayPreview = mayList(contract::routes::secrets, [&] {
         return session.get(contract::pathOf(contract::routes::me)).value;
     });
@@ -27,12 +27,7 @@ client::ApiResult<api::RequestPreview> tryPreview(Session &session, const api::R
         auto preview = session.tryCall(session.requests().preview, draft);
         if (!preview)
             return preview;
-        const api::KeyChanges &changes = preview->keyChanges;
-        const bool isSettled = !needsCurrentState && changes.knownAt &&
-                               keyDoubts(changes).isEmpty() &&
-                               !preview->warnings.contains("malformed_json"_L1) &&
-                               !preview->warnings.contains("replaces_whole_secret"_L1);
-        if (isSettled || !changes.isRefreshing || !pausesForKeys(end))
+        if (!awaitsKeys(*preview, needsCurrentState) || !pausesForKeys(end))
             return preview;
     }
 }
@@ -147,6 +142,15 @@ QStringList keyDoubts(const api::KeyChanges &changes)
                 key.note.isEmpty() ? QString() : u" The name is %1."_s.arg(key.note))));
     }
     return doubts;
+}
+
+bool awaitsKeys(const api::RequestPreview &preview, bool needsCurrentState)
+{
+    const api::KeyChanges &changes = preview.keyChanges;
+    const bool isSettled = !needsCurrentState && changes.knownAt && keyDoubts(changes).isEmpty() &&
+                           !preview.warnings.contains("malformed_json"_L1) &&
+                           !preview.warnings.contains("replaces_whole_secret"_L1);
+    return changes.isRefreshing && !isSettled;
 }
 
 api::RequestDraft previewDraftOf(const client::RequestDraft &draft, api::RequestType type,

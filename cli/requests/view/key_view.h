@@ -54,6 +54,9 @@ void printIndented(const QStringList &lines);
 /// intended.
 [[nodiscard]] QStringList keyDoubts(const api::KeyChanges &changes);
 
+/// Returns whether an agent is about to report the secret's keys, and either `needsCurrentState` is
+/// true or that could add or remove a warning.
+[[nodiscard]] bool awaitsKeys(const api::RequestPreview &preview, bool needsCurrentState);
 /// Returns the part of `draft` that a preview needs.
 [[nodiscard]] api::RequestDraft previewDraftOf(const client::RequestDraft &draft,
                                                api::RequestType type, const QStringList &keys,
@@ -61,8 +64,7 @@ void printIndented(const QStringList &lines);
 
 /// Fetches a preview of the request. Returns an empty one if the server refuses it, as it does if
 /// the caller may not list the secret. For a change, a transient failure ends the command. Waits
-/// until `end` for an agent to report the secret's keys, if that could add or remove a warning, or
-/// if `needsCurrentState` is true.
+/// until `end` while awaitsKeys() is true.
 [[nodiscard]] api::RequestPreview fetchPreview(Session &session, const api::RequestDraft &draft,
                                                const QDeadlineTimer &end,
                                                bool needsCurrentState = false);

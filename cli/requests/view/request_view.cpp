@@ -482,15 +482,20 @@ void warnOfRead(const AccessRequest &request)
         printError(u"Warning: "_s + terminalSafe(request.note));
 }
 
-void warnOfKeys(const AccessRequest &request)
+QStringList keyWarnings(const AccessRequest &request)
 {
-    for (const QString &doubt : keyDoubts(request.keyChanges.value_or(api::KeyChanges())))
-        printError(doubt);
+    QStringList lines = keyDoubts(request.keyChanges.value_or(api::KeyChanges()));
     // Only warn for reads. A change already showed these warnings before its values were entered.
     for (const QStringView code : {u"unseen_secret", u"deleted_secret"}) {
         if (const auto text = api::findWarning(request, code); text && !request.isPatch())
-            printError(u"Warning: "_s + terminalSafe(*text));
+            lines.append(u"Warning: "_s + terminalSafe(*text));
     }
+    return lines;
+}
+
+void warnOfKeys(const AccessRequest &request)
+{
+    std::ranges::for_each(keyWarnings(request), printError);
 }
 
 int showRequest(Session &session, const AccessRequest &request)

@@ -41,8 +41,9 @@ namespace sb::cli {
 /// that the reader may not see.
 [[nodiscard]] QString undoneText(const api::Undo &undo);
 
-/// Warns about keys that are probably misspelled, on standard error so that it ends up in a
-/// script's log.
+/// Returns terminal-safe warnings about a new request's misspelled keys or missing secret.
+[[nodiscard]] QStringList keyWarnings(const api::AccessRequest &request);
+/// Prints the keyWarnings() on standard error, so that they end up in a script's log.
 void warnOfKeys(const api::AccessRequest &request);
 /// Warns on standard error if an executed read's values may be outdated.
 void warnOfValues(const api::AccessRequest &request);

@@ -4,11 +4,13 @@
 #include "cli/requests/view/inbox_view.h"
 #include "cli/requests/view/key_view.h"
 #include "cli/requests/view/request_view.h"
+#include "cli/requests/view/secret_notes.h"
 #include "cli/terminal/terminal_text.h"
 #include "cli/terminal/text_width.h"
 #include "shared/api/change_text.h"
 #include "shared/api/request_text.h"
 #include "shared/core/uuid_text.h"
+#include "shared/core/wording.h"
 
 #include <algorithm>
 #include <utility>
@@ -73,21 +75,41 @@ QString memberFailureText(const AccessRequest &member)
     return parts.join(u' ');
 }
 
-/// Returns who rejected the members and why. Members with the same sentence share a line.
+/// Returns who rejected the members and why, unless the set's own state already says so.
 QStringList rejectionLines(const VisibleSet &set)
 {
-    QStringList lines;
-    QStringList sentences;
+    const QString state = api::withLocalTimes(set.state.progressText);
+    SecretNotes notes(set.members.size());
     for (const AccessRequest &member : set.members) {
-        if (member.status != api::RequestStatus::Rejected ||
-            sentences.contains(member.progressText))
+        if (member.status != api::RequestStatus::Rejected)
             continue;
-        sentences.append(member.progressText);
-        const auto others =
-            std::ranges::count(set.members, member.progressText, &AccessRequest::progressText) - 1;
-        lines.append(terminalSafe(u"%1%2: %3"_s.arg(
-            member.shownName(), others > 0 ? u" and %1 more"_s.arg(others) : QString(),
-            api::withLocalTimes(member.progressText))));
+        if (member.isPatch() && !member.rejectReason.isEmpty() &&
+            state.endsWith(member.rejectReason))
+            return {};
+        notes.add(member.shownName(),
+                  QStringList{terminalSafe(api::withLocalTimes(member.progressText))});
+    }
+    return notes.lines();
+}
+
+/// Returns a line for each different text of the members that have this label.
+QStringList failureLines(const VisibleSet &set, const QString &label)
+{
+    SecretNotes notes(set.members.size());
+    for (const AccessRequest &member : set.members) {
+        const QString own = member.status == api::RequestStatus::Executed ? u"Needs attention"_s
+                            : member.outcome.isEmpty()                    ? u"Failed"_s
+                                                                          : u"Outcome unknown"_s;
+        if (const QString text = memberFailureText(member); own == label && !text.isEmpty())
+            notes.add(u"%1 (%2)"_s.arg(member.shownName(), shortenedId(core::toText(member.id))),
+                      QStringList{terminalSafe(text)});
+    }
+    QStringList lines;
+    for (const auto &[text, names] : notes.all()) {
+        const bool isEveryMember = names.size() == set.state.size;
+        lines.append(u"%1: %2. %3"_s.arg(
+            label, isEveryMember ? u"every secret"_s : terminalSafe(core::enumeration(names)),
+            text));
     }
     return lines;
 }
@@ -112,22 +134,6 @@ client::ApiResult<VisibleSet> fetchSet(const Session &session, const AccessReque
 bool stillNeedsApproval(const AccessRequest &member)
 {
     return member.isPending() && !member.waitsForSet.value_or(false);
-}
-
-api::RequestStatus statusOfSet(const api::RequestSet &set)
-{
-    using Status = api::RequestStatus;
-    const api::SetCounts &counts = set.counts;
-    for (const auto &[count, status] : {std::pair(counts.pending, Status::Pending),
-                                        {counts.approved, Status::Approved},
-                                        {counts.failed + counts.unknown, Status::Failed},
-                                        {counts.rejected, Status::Rejected},
-                                        {counts.cancelled, Status::Cancelled},
-                                        {counts.expired, Status::Expired}}) {
-        if (count > 0)
-            return status;
-    }
-    return set.hasSucceeded() ? Status::Executed : Status::Failed;
 }
 
 QString setAction(const VisibleSet &set)
@@ -172,17 +178,14 @@ QStringList hiddenMembersLines(const VisibleSet &set)
 
 QStringList memberFailureLines(const VisibleSet &set)
 {
-    QStringList lines;
-    for (const AccessRequest &member : set.members) {
-        const QString text = memberFailureText(member);
-        const QString label = member.status == api::RequestStatus::Executed ? u"Needs attention"_s
-                              : member.outcome.isEmpty()                    ? u"Failed"_s
-                                                                            : u"Outcome unknown"_s;
-        if (!text.isEmpty())
-            lines.append(terminalSafe(u"%1: %2 (%3). %4"_s.arg(
-                label, member.shownName(), shortenedId(core::toText(member.id)), text)));
-    }
-    return lines;
+    return rejectionLines(set) + failureLines(set, u"Needs attention"_s) +
+           failureLines(set, u"Outcome unknown"_s) + failureLines(set, u"Failed"_s);
+}
+
+QString openUndoText(const QUuid &undoId)
+{
+    return u"An undo of this set is pending. To see it, run: sbctl show "_s +
+           shortenedId(core::toText(undoId));
 }
 
 void printSet(const VisibleSet &set)
@@ -199,8 +202,10 @@ void printSet(const VisibleSet &set)
     QStringList lines{u"Set "_s + setTitle(set)};
     for (const QString &line : alignedLines(rows))
         lines.append(u"  "_s + line);
-    lines << hiddenMembersLines(set) << setStateText(set.state) << rejectionLines(set)
-          << memberFailureLines(set);
+    lines << hiddenMembersLines(set) << setStateText(set.state);
+    if (set.state.openUndoId)
+        lines << openUndoText(*set.state.openUndoId);
+    lines << memberFailureLines(set);
     for (const QString &line : std::as_const(lines))
         print(markedRows(line, terminalWidth()).join(u'\n'));
     print({});

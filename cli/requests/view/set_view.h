@@ -23,9 +23,6 @@ struct VisibleSet
 
 [[nodiscard]] bool stillNeedsApproval(const api::AccessRequest &member);
 
-/// Returns one status for a whole set. It's `executed` only if every member was executed.
-[[nodiscard]] api::RequestStatus statusOfSet(const api::RequestSet &set);
-
 // All of the following functions return terminal-safe text.
 
 /// Returns a phrase such as `change 2 secrets in /shop/prod/`. The folder is only included if every
@@ -44,9 +41,11 @@ struct VisibleSet
 /// Returns a line that counts the members that the caller can't see, if there are any.
 [[nodiscard]] QStringList hiddenMembersLines(const VisibleSet &set);
 
-/// Returns a line for each member that failed, has an unknown outcome or needs attention.
+/// Describes the members that were rejected, need attention, have an unknown outcome or failed, in
+/// that order, so that the worst news ends up next to the prompt. Each text appears once.
 [[nodiscard]] QStringList memberFailureLines(const VisibleSet &set);
 
+[[nodiscard]] QString openUndoText(const QUuid &undoId);
 /// Prints the set's title and state, and each member with its ID and status.
 void printSet(const VisibleSet &set);
 

@@ -57,15 +57,13 @@ int showEndOfSet(Session &session, const api::AccessRequest &watched)
     }
     if (!isForPerson && !isDone)
         printError(setStateText(set.state));
-    QStringList lines = memberFailureLines(set);
+    QStringList lines;
     for (const api::AccessRequest &member : set.members) {
-        const QString name = terminalSafe(member.shownName());
-        if (member.status == api::RequestStatus::Rejected && !member.rejectReason.isEmpty())
-            lines.append(u"Rejected: %1. %2"_s.arg(name, terminalSafe(member.rejectReason)));
         if (isForPerson && member.status == api::RequestStatus::Executed && !member.isPatch())
             lines.append(u"To see %1, run: sbctl reveal %2"_s.arg(
-                name, shortenedId(core::toText(member.id))));
+                terminalSafe(member.shownName()), shortenedId(core::toText(member.id))));
     }
+    lines += memberFailureLines(set);
     for (const QString &line : std::as_const(lines))
         (isForPerson ? print : printError)(markedRows(line, terminalWidth()).join(u'\n'));
     // If a local lock file covers a member, verify its execution instead of trusting the server.
@@ -77,9 +75,7 @@ int showEndOfSet(Session &session, const api::AccessRequest &watched)
 
 api::OpenEnum<api::RequestStatus> watchedStatus(const api::AccessRequest &request)
 {
-    if (request.set)
-        return statusOfSet(*request.set);
-    return request.status;
+    return request.set ? request.set->status : request.status;
 }
 
 QString watchedState(const api::AccessRequest &request)

@@ -117,7 +117,8 @@ void TestSbctlIdentity::passwordsCanBeSetAndChanged()
     QVERIFY2(prompt.exitCode() > 0 && prompt.has("too easy to guess"), prompt.shown());
     const SbctlRun scripted = m_fixture->runLine(u"bob"_s, u"passwd --password-stdin"_s,
                                                  "another long password\npassword1234\n");
-    QVERIFY2(scripted.exitCode > 0 && scripted.error.contains("too easy to guess"),
+    QVERIFY2(scripted.exitCode > 0 &&
+                 scripted.error.contains("The new password is too easy to guess"),
              scripted.error.constData());
 
     QCOMPARE(admin({u"user"_s, u"set-password"_s, u"me"_s, u"--password-stdin"_s},

@@ -1,5 +1,4 @@
 // Changes, copies, runs and undos of several secrets as one set, with a real server and agents.
-#include "server/platform/database/connection.h"
 #include "tests/cli/requests/folder_site.h"
 
 #include <QJsonArray>
@@ -131,7 +130,7 @@ private Q_SLOTS:
         const QString options =
             u"--reason x --wait --env-file "_s + m_site->fileWith("DB_USER=u\nAPI_KEY=k\n");
         VERIFY_MATCH(run(u"change prod-* "_s + options),
-                     u"(?s)^0 .*will create the secret “azure:prod-api-key”"_s);
+                     u"(?s)^0 .*azure:prod-api-key:.*will create the secret"_s);
         QCOMPARE(m_site->azure.content(u"prod-db-user"_s), "u"_ba);
         QCOMPARE(m_site->azure.content(u"prod-api-key"_s), "k"_ba);
         VERIFY_MATCH(run(u"change google:live-* "_s + options), u"^0 "_s);
@@ -183,7 +182,7 @@ private Q_SLOTS:
         row("change params:/elsewhere/ hunter2", "^2 .*Check the folder's name");
         row("change /shop/dev/A /shop/dev/B", "^2 .*sbctl change params:/shop/dev/ A …");
         row("run --secret /shop/dev/ --key A --key B --for 4h -- true",
-            "^125 .*Nothing was requested. The first secret");
+            "^125 .*/A” can't be requested, so none");
         row("copy /shop/dev/ /shop/undo/", "^2 .*--all");
         row("copy /shop/dev/ /shop/undo/ A --all", "^2 .*--all");
         row("copy /shop/dev/ /shop/undo/ A hunter2", "^2 .*shell history");
@@ -218,7 +217,7 @@ private Q_SLOTS:
         QCOMPARE(m_site->requestCount(), before);
     }
 
-    void everyChangeIsCheckedBeforeTheFirstIsSubmitted()
+    void refusedReasonFailsWholeSetOrIsAskedForAgain()
     {
         VERIFY_MATCH(m_site->asAdmin(u"workflow create ticket --min-approvers 0 "
                                      u"--justification-pattern OPS-[0-9]+"_s),
@@ -265,61 +264,6 @@ private Q_SLOTS:
         const auto one = m_site->open(u"change params:/shop/dev/ONE --generate value --reason x"_s);
         QVERIFY2(replyTo(*one, "[y/N] ", "y") && one->exitCode() == 0 && one->has("value  new"),
                  one->shown());
-    }
-
-    void aFailedSubmissionWithdrawsTheSet()
-    {
-        const QByteArray before = stored(u"/shop/dev/A"_s);
-        // Only the server checks the length of a random value.
-        VERIFY_MATCH(run(u"change /shop/dev/ --reason x --value-file A=%1 --value-file B=%1 "
-                         u"--generate NEW --length 3"_s.arg(m_site->fileWith("new"))),
-                     u"(?s)^1 .*Not requested: \\S+/NEW.*was withdrawn, so nothing will be"_s);
-        QCOMPARE(statusesOf(newestSet()), u"cancelled cancelled"_s);
-        QCOMPARE(stored(u"/shop/dev/A"_s), before);
-    }
-
-    void anInterruptionWithdrawsAnIncompleteSet()
-    {
-        // Holds back the first submission until the test has pressed Ctrl+C.
-        sb::storage::Database blocker({.url = m_site->sbctl.programs.databaseUrl()});
-        auto transaction = std::make_unique<sb::storage::Transaction>(blocker.connection());
-        blocker.connection().run(u"LOCK TABLE access_requests IN SHARE MODE"_s);
-        const auto change =
-            m_site->open(u"change /shop/dev/ --generate A --generate B --reason x --yes"_s);
-        // Sweepers and agents wait too, but only a submission has read the rules.
-        QTRY_COMPARE(
-            m_site->sql(u"SELECT count(DISTINCT pid) FROM pg_locks WHERE relation = "
-                        u"'policy_rules'::regclass AND cardinality(pg_blocking_pids(pid)) > 0"_s),
-            u"1"_s);
-        change->type("\x03");
-        QVERIFY2(change->has("^C"), change->shown());
-        transaction.reset();
-        QVERIFY2(change->has("was withdrawn"), change->shown());
-        QCOMPARE(statusesOf(newestSet()), u"cancelled"_s);
-    }
-
-    void anInterruptionDuringTheLastSubmissionWithdrawsTheSet()
-    {
-        const QString url = PostgresFixture::ownerUrl(m_site->sbctl.programs.databaseUrl());
-        runSql(url, "CREATE TABLE gate ()");
-        runSql(url,
-               "CREATE FUNCTION pass_gate() RETURNS trigger SECURITY DEFINER LANGUAGE plpgsql AS "
-               "'BEGIN LOCK TABLE gate; RETURN NEW; END'");
-        runSql(url, "CREATE TRIGGER gate BEFORE INSERT ON access_requests FOR EACH ROW "
-                    "WHEN (NEW.target_secret_ref LIKE '%/LAST') EXECUTE FUNCTION pass_gate()");
-        sb::storage::Database blocker({.url = url});
-        auto transaction = std::make_unique<sb::storage::Transaction>(blocker.connection());
-        blocker.connection().run(u"LOCK TABLE gate"_s);
-        const auto change = m_site->open(
-            u"change /shop/prod/ --generate DB_USER --generate LAST --reason x --yes"_s);
-        QTRY_COMPARE(m_site->sql(u"SELECT count(*) FROM pg_locks WHERE relation = 'gate'::regclass "
-                                 u"AND NOT granted"_s),
-                     u"1"_s);
-        change->type("\x03");
-        QVERIFY2(change->has("^C"), change->shown());
-        transaction.reset();
-        QVERIFY2(change->has("was withdrawn"), change->shown());
-        QCOMPARE(statusesOf(newestSet()), u"cancelled cancelled"_s);
     }
 
     void waitFailsUnlessEverySecretWasWritten()
@@ -480,7 +424,7 @@ private Q_SLOTS:
         VERIFY_MATCH(run(undo + u" --anyway"_s), u"(?s)^6 .*only undoes \\S+/A and .*add --yes"_s);
         QCOMPARE(m_site->requestCount(), before);
         VERIFY_MATCH(run(undo + u" --anyway --yes"_s),
-                     u"(?s)^0 .*Can't undo \\S+/NEW: This request created the secret"_s);
+                     u"(?s)^0 .*/NEW:.*Can't be undone. This request created the secret"_s);
         QCOMPARE(statusesOf(newestSet()), u"executed executed"_s);
         QCOMPARE(stored(u"/shop/undo/A"_s) + stored(u"/shop/undo/B"_s), "oldold"_ba);
     }
@@ -593,25 +537,8 @@ private Q_SLOTS:
         const QString output = run(u"run --secret /many/50/ --all --reason x -- printenv P1 P50"_s);
         VERIFY_MATCH(output, u"(?s)^0 .*\n1\n50\n$"_s);
         QCOMPARE(output.count(u"/many/50/P"_s), 50);
+        QVERIFY2(output.count(u'\n') < 15, qPrintable(output));
         QCOMPARE(singleFetches(), before);
-    }
-
-    void fiftyChangesStayFarBelowTheRateLimit()
-    {
-        QByteArray lines;
-        for (int at = 1; at <= 50; ++at)
-            lines += "P" + QByteArray::number(at) + "=new\n";
-        const auto calls = [&] {
-            const QByteArray logs = m_site->sbctl.programs.logs();
-            return logs.count(R"("route":"/api/v1/)") - logs.count(R"("route":"/api/v1/agents/)");
-        };
-        const qsizetype before = calls();
-        const QJsonObject first =
-            m_site->json(u"change /many/50/ --reason x --env-file "_s + m_site->fileWith(lines));
-        // Two previews, a check and a submission for each.
-        QVERIFY(calls() - before < 220);
-        VERIFY_MATCH(run(u"request watch "_s + first[u"id"].toString()), u"^0 "_s);
-        QCOMPARE(stored(u"/many/50/P50"_s), "new"_ba);
     }
 
     void userWithoutListPermissionMustGiveExactNames()

@@ -523,7 +523,10 @@ policies: [{name: hours, workflow: hours, selector: {secret_ref_prefix: test/hou
                      entered.error.contains("needs a value from you for “K” in pay"),
                  entered.error.constData());
         // It keeps the value that is there, and asks again for the other.
-        const QString id = submit(u"correct "_s + first);
+        const SbctlRun corrected = tried(u"developer"_s, u"request correct -o json "_s + first);
+        VERIFY_MATCH(corrected.ending(),
+                     u"(?s)^0 .*links that you sent for “L” will stop working"_s);
+        const QString id = corrected.json()[u"id"].toString();
         const QByteArray shown = seen(u"approver"_s, u"request show "_s + id);
         QVERIFY2(shown.contains("K: entered by ") &&
                      shown.contains("L: waiting for someone with a link"),
@@ -569,4 +572,5 @@ policies: [{name: hours, workflow: hours, selector: {secret_ref_prefix: test/hou
 };
 
 QTEST_GUILESS_MAIN(TestSbctlRequestView)
+#include "tests/cli/text_checks.h"
 #include "tst_sbctl_request_view.moc"

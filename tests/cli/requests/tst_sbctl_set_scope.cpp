@@ -119,17 +119,16 @@ private Q_SLOTS:
         QCOMPARE(runningCount(), before - 3);
     }
 
-    void listWithRunningFlagCountsOnlyActiveAccessInSet()
+    void listShowsTheRemainingTimeOfASetWithRunningAccess()
     {
         const QStringList names = freshNames(5);
         const QStringList ids = timedReads(names);
         VERIFY_MATCH(m_site->tryRun("developer", u"reveal "_s + ids[0]).ending(),
                      u"^0 .*only covers %1, one of a set of 5"_s.arg(names[0]));
         reveal({ids[1]});
-        VERIFY_MATCH(
-            shownTo("developer", u"request list --running"_s),
-            uR"((?s)read 2 secrets in /shop/prod/ \[[^\]]* left\].*in a set of 5.*%1 and %2)"_s.arg(
-                names[0], names[1]));
+        const QString list = shownTo("developer", u"request list --running"_s);
+        VERIFY_MATCH(list, uR"(read 5 secrets in /shop/prod/ \[[^\]]* left\])"_s);
+        QCOMPARE(list.count(u" left]"_s), 1);
         m_site->run("developer", u"request end-access "_s + ids[0]);
     }
 

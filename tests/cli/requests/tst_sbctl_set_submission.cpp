@@ -1,0 +1,304 @@
+// How sbctl submits a set: in few calls, and whole or not at all. All calls go through a relay that
+// counts them and can lose or hold back a response.
+#include "tests/cli/requests/folder_site.h"
+#include "tests/support/fakes/scripted_http_server.h"
+
+#include <atomic>
+
+#include <QSemaphore>
+#include <QTcpSocket>
+
+using namespace Qt::StringLiterals;
+using namespace sb::test;
+
+namespace {
+
+const QByteArray submitPath = "/api/v1/request-sets";
+
+ScriptedResponse forward(const QUrl &server, const ScriptedRequest &request)
+{
+    QByteArray message = request.method + ' ' + request.target + " HTTP/1.1\r\n";
+    for (const auto &[name, value] : request.headers) {
+        if (name != "connection" && name != "accept-encoding")
+            message += name + ": " + value + "\r\n";
+    }
+    QTcpSocket socket;
+    socket.connectToHost(server.host(), static_cast<quint16>(server.port()));
+    socket.write(message + "connection: close\r\n\r\n" + request.body);
+    QByteArray reply;
+    while (socket.waitForReadyRead(deadlineMs))
+        reply += socket.readAll();
+    const qsizetype headEnd = reply.indexOf("\r\n\r\n");
+    if (headEnd < 0)
+        return {.cut = true};
+    ScriptedResponse response{.status = reply.mid(9, 3).toInt(), .body = reply.mid(headEnd + 4)};
+    for (const QByteArray &line : reply.first(headEnd).split('\n').sliced(1)) {
+        const QByteArray name = line.left(line.indexOf(':')).toLower();
+        if (name != "connection" && name != "content-length")
+            response.headers.emplace_back(name, line.mid(name.size() + 1).trimmed());
+    }
+    return response;
+}
+
+} // namespace
+
+class TestSbctlSetSubmission : public QObject
+{
+    Q_OBJECT
+
+    std::unique_ptr<FolderSite> m_site;
+    std::unique_ptr<ScriptedHttpServer> m_relay;
+    /// How many of the next submissions lose their response.
+    std::atomic<int> m_responsesToLose = 0;
+    /// If set, the next submission's response waits for `m_release`.
+    std::atomic<bool> m_holdsResponse = false;
+    QSemaphore m_release;
+    std::size_t m_earlierCalls = 0;
+
+    ScriptedResponse relay(const QUrl &server, const ScriptedRequest &request)
+    {
+        ScriptedResponse response = forward(server, request);
+        if (request.target != submitPath)
+            return response;
+        if (m_holdsResponse.exchange(false) && !m_release.tryAcquire(1, deadlineMs))
+            qFatal("The test didn't release the response");
+        response.cut = m_responsesToLose > 0 && m_responsesToLose-- > 0;
+        return response;
+    }
+
+    /// Returns the calls since the last time.
+    std::vector<ScriptedRequest> takeCalls()
+    {
+        const auto all = m_relay->requests();
+        return {all.begin() + static_cast<qsizetype>(std::exchange(m_earlierCalls, all.size())),
+                all.end()};
+    }
+
+    /// Like takeCalls(), but returns the paths, except those that contain one of `ignored`.
+    QStringList takeTargets(const QByteArrayList &ignored = {})
+    {
+        QStringList targets;
+        for (const ScriptedRequest &call : takeCalls()) {
+            if (std::ranges::none_of(
+                    ignored, [&](const QByteArray &part) { return call.target.contains(part); }))
+                targets.append(QString::fromUtf8(call.target));
+        }
+        return targets;
+    }
+
+    QString newestSet()
+    {
+        return m_site->sql(
+            u"SELECT set_id FROM access_requests ORDER BY created_at DESC LIMIT 1"_s);
+    }
+
+    QString statusesOfNewestSet()
+    {
+        return m_site->sql(
+            u"SELECT string_agg(status, ' ' ORDER BY created_at) FROM access_requests WHERE set_id = '%1'"_s
+                .arg(newestSet()));
+    }
+
+    QString fileWithKeys(const QByteArray &prefix, int count, const QByteArray &value,
+                         const QByteArray &more = {})
+    {
+        QByteArray lines;
+        for (int at = 1; at <= count; ++at)
+            lines += prefix + QByteArray::number(at) + '=' + value + '\n';
+        return m_site->fileWith(lines + more);
+    }
+
+    /// Presses Ctrl+C after the server has created the set, but before sbctl knows. Calls
+    /// `meanwhile` in between.
+    std::unique_ptr<Terminal> interrupt(const QString &line,
+                                        const std::function<void()> &meanwhile = {})
+    {
+        const int before = m_site->requestCount();
+        m_holdsResponse = true;
+        auto terminal = m_site->open(line);
+        if (!waitUntil([&] { return m_site->requestCount() > before; }))
+            qFatal("Nothing was submitted: %s", terminal->shown());
+        terminal->type("\x03");
+        if (!terminal->has("^C"))
+            qFatal("Ctrl+C didn't arrive: %s", terminal->shown());
+        if (meanwhile)
+            meanwhile();
+        m_release.release();
+        return terminal;
+    }
+
+private Q_SLOTS:
+
+    void initTestCase()
+    {
+        m_site = std::make_unique<FolderSite>();
+        for (const QString &name : {u"prod/A"_s, u"prod/B"_s, u"dev/A"_s, u"dev/B"_s})
+            m_site->parameters.put(u"/shop/"_s + name, "old");
+        for (int at = 1; at <= 50; ++at)
+            m_site->parameters.put(u"/many/P%1"_s.arg(at), "old");
+        m_site->start();
+        m_relay = std::make_unique<ScriptedHttpServer>(
+            [this, server = QUrl(m_site->sbctl.server)](const ScriptedRequest &request) {
+                return relay(server, request);
+            });
+        m_site->sbctl.server = m_relay->url().toString();
+        m_site->sbctl.login(u"developer"_s);
+    }
+
+    void cleanupTestCase()
+    {
+        m_relay.reset();
+        m_site.reset();
+    }
+
+    void init() { (void)takeCalls(); }
+
+    void fiftyChangesAndTheirUndoTakeAtMostSixteenCallsEach()
+    {
+        const QString id = m_site
+                               ->json(u"change /many/ --reason x --env-file "_s +
+                                      fileWithKeys("P", 50, "new"))[u"id"]
+                               .toString();
+        const QStringList ofChange = takeTargets();
+        QVERIFY2(ofChange.size() <= 16, qPrintable(ofChange.join(u'\n')));
+        VERIFY_MATCH(m_site->run(u"request watch "_s + id), u"^0 "_s);
+        QCOMPARE(m_site->parameters.content(u"/many/P50"_s), "new"_ba);
+
+        (void)takeCalls();
+        const QString undo = m_site->json(u"request undo --reason x "_s + id)[u"id"].toString();
+        const QStringList ofUndo = takeTargets();
+        QVERIFY2(ofUndo.size() <= 16, qPrintable(ofUndo.join(u'\n')));
+        VERIFY_MATCH(m_site->run(u"request watch "_s + undo), u"^0 "_s);
+        QCOMPARE(m_site->parameters.content(u"/many/P50"_s), "old"_ba);
+    }
+
+    void fiftyNewSecretsTakeAtMostSixteenCallsAndShareTheirWarnings()
+    {
+        const auto change = m_site->open(u"change /shop/prod/ --reason x --env-file "_s +
+                                         fileWithKeys("NEW", 50, "n3w"));
+        QVERIFY2(change->hasNext("All 50 secrets:") && replyTo(*change, "[y/N] ", "y") &&
+                     change->exitCode() == 0,
+                 change->shown());
+        const QStringList calls = takeTargets();
+        QVERIFY2(calls.size() <= 16, qPrintable(calls.join(u'\n')));
+        QCOMPARE(QByteArray(change->shown()).count("will create the secret"), 1);
+        VERIFY_MATCH(change->lines().join(u'\n'), u"params:/shop/prod/NEW50 +new"_s);
+        VERIFY_MATCH(m_site->run(u"request cancel "_s + newestSet()), u"^0 "_s);
+    }
+
+    void copyOfFiftyOnlyNeedsACallPerSecretToRevealIt()
+    {
+        VERIFY_MATCH(m_site->run(u"copy /many/ params:/copies/ --all --reason x"_s), u"^0 "_s);
+        // The number of polls depends on the agent's speed.
+        const QStringList calls = takeTargets({"/wraps", "set_id="});
+        QVERIFY2(calls.size() <= 24, qPrintable(calls.join(u'\n')));
+        // The agent says the same about every parameter that it creates.
+        const QString result = m_site->run(u"request watch "_s + newestSet());
+        VERIFY_MATCH(result, u"(?s)^0 .*Needs attention: every secret"_s);
+        QCOMPARE(result.count(u"Needs attention"_s), 1);
+    }
+
+    void failuresAreShownAfterNotes()
+    {
+        // Only the agent knows the limit of the standard tier.
+        VERIFY_MATCH(m_site->run(u"change /shop/dev/ --reason x --wait --yes --env-file "_s +
+                                 m_site->fileWith("A=" + QByteArray(5000, 'a') + "\nC=c\nD=d\n")),
+                     uR"(Needs attention: \S+/C \(\w+\) and \S+/D .*\n.*Failed: \S+/A )"_s);
+        VERIFY_MATCH(m_site->sbctl.shownBy(u"developer"_s, u"request list --limit 1"_s),
+                     uR"(\[2 of 3 written\])"_s);
+    }
+
+    void refusedMemberIsNamedAndNothingIsRequested()
+    {
+        const int before = m_site->requestCount();
+        // Only the server checks the length of a random value.
+        const QString output = m_site->run(
+            u"change /shop/dev/ --reason x --value-file A=%1 --generate B --length 3"_s.arg(
+                m_site->fileWith("new")));
+        VERIFY_MATCH(output, u"(?s)^1 .*/B” can't be requested, so none"_s);
+        QVERIFY2(!output.contains(u"requests["_s), qPrintable(output));
+        QCOMPARE(m_site->requestCount(), before);
+    }
+
+    void emptyValuesDoNotHideAPlaceholder()
+    {
+        const QString line = u"change /shop/dev/ --reason x --env-file "_s +
+                             fileWithKeys("E", 21, "", "Z_PASS=changeme\n");
+        VERIFY_MATCH(m_site->run(line), u"^2 .*The value of E1 is empty"_s);
+        VERIFY_MATCH(m_site->run(QString(line).replace(u"/shop/dev/"_s, u"files:app"_s) +
+                                 u" --allow-empty"_s),
+                     u"(?s)^6 .*Z_PASS: looks like a placeholder"_s);
+    }
+
+    void lostResponseIsRetriedWithTheSameKey()
+    {
+        const int before = m_site->requestCount();
+        m_responsesToLose = 2;
+        VERIFY_MATCH(m_site->run(u"change /shop/prod/ --generate A --generate B --reason x"_s),
+                     u"(?s)^0 .*change 2 secrets"_s);
+        QByteArrayList keys;
+        for (const ScriptedRequest &call : takeCalls()) {
+            if (call.target == submitPath)
+                keys.append(call.header("idempotency-key"));
+        }
+        QCOMPARE(keys, QByteArrayList(3, keys.value(0)));
+        QCOMPARE(m_site->requestCount(), before + 2);
+        VERIFY_MATCH(m_site->run(u"request cancel "_s + newestSet()), u"^0 "_s);
+    }
+
+    void unknownOutcomeIsReportedAsWholeOrNothing()
+    {
+        m_responsesToLose = 100;
+        const QString output =
+            m_site->run(u"change /shop/prod/ --generate A --generate B --reason x"_s);
+        m_responsesToLose = 0;
+        VERIFY_MATCH(output, u"(?s)^[^0].*Either the whole set was requested, or none of it"_s);
+        QCOMPARE(statusesOfNewestSet(), u"pending pending"_s);
+        VERIFY_MATCH(m_site->run(u"request cancel "_s + newestSet()), u"^0 "_s);
+    }
+
+    void interruptionWithdrawsTheWholeSet()
+    {
+        const auto change =
+            interrupt(u"change /shop/prod/ --generate A --generate B --reason x --yes"_s);
+        QVERIFY2(change->has("was withdrawn, so nothing will be written"), change->shown());
+        QCOMPARE(statusesOfNewestSet(), u"cancelled cancelled"_s);
+
+        const auto run =
+            interrupt(u"run --secret /shop/prod/ --key A --key B --reason x --yes -- true"_s);
+        QVERIFY2(run->has("2 requests were withdrawn."), run->shown());
+        QCOMPARE(statusesOfNewestSet(), u"cancelled cancelled"_s);
+    }
+
+    void lateInterruptionSaysThatTheSetWasRequested()
+    {
+        const auto change =
+            interrupt(u"change /shop/dev/ --generate A --generate B --reason x --yes"_s,
+                      [&] { QTRY_COMPARE(statusesOfNewestSet(), u"executed executed"_s); });
+        QVERIFY2(change->has("the whole set had already been requested"), change->shown());
+    }
+
+    void pendingUndoIsShownAndASecondOneNeedsConfirmation()
+    {
+        const QString id =
+            m_site->json(u"change /shop/prod/ --generate A --generate B --reason x"_s)[u"id"]
+                .toString();
+        m_site->approve(m_site->pending());
+        VERIFY_MATCH(m_site->run(u"request watch "_s + id), u"^0 "_s);
+        const QString undo = m_site->json(u"request undo --reason x "_s + id)[u"id"].toString();
+        const QString hint =
+            u"An undo of this set is pending. To see it, run: sbctl show "_s + undo.first(8);
+        VERIFY_MATCH(m_site->sbctl.shownBy(u"developer"_s, u"show "_s + id), hint);
+        VERIFY_MATCH(m_site->sbctl.shownBy(u"developer"_s, u"request list --limit 2"_s),
+                     id.first(8) +
+                         uR"(: change 2 secrets in \S+ \[executed\].*\[undo pending\])"_s);
+        const auto again = m_site->open(u"request undo --reason x "_s + id);
+        QVERIFY2(again->hasNext(hint.toUtf8()) && replyTo(*again, "[y/N] ", "n") &&
+                     again->exitCode() == 1,
+                 again->shown());
+        QCOMPARE(newestSet(), undo);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestSbctlSetSubmission)
+#include "tst_sbctl_set_submission.moc"
