@@ -119,6 +119,12 @@ private Q_SLOTS:
         QCOMPARE(broker.post(u"/api/v1/requests/check"_s, carl, patch).error(), refused.error());
         QCOMPARE(broker.post(u"/api/v1/requests/read"_s, carl, '{' + plainTarget + '}').error(),
                  u"signature_required"_s);
+        const QByteArray set = R"({"type":"patch","requests":[)" + patch + ',' + patch + "]}";
+        QCOMPARE(broker.post(u"/api/v1/request-sets"_s, carl, set).error(), refused.error());
+        const QJsonValue member =
+            broker.post(u"/api/v1/request-sets/check"_s, u"admin"_s, set).json()[u"members"][0];
+        QCOMPARE(member[u"problem"][u"error"], refused.error());
+        QCOMPARE(member[u"preview"][u"is_locked"], true);
         const QString id = idIn(broker.submit(setting(u"K"_s), sealedValues(u"K"_s, 30)));
         const QString details =
             u"/api/v1/secrets/%1/details"_s.arg(broker.request(id)[u"secret_id"].toString());

@@ -47,6 +47,8 @@ const std::set<QByteArray> &excused()
         "POST /api/v1/requests/check",
         "POST /api/v1/decisions/preview",
         "POST /api/v1/dry-run",
+        // Only writes what POST /requests/preview does, with the same code.
+        "POST /api/v1/request-sets/check",
         // Has nothing to do in this test.
         "POST /api/v1/kms/rewrap",
         // Disabling ends the access, which is a change. See tst_timed_access.
@@ -282,6 +284,7 @@ void TestRevokedWhileWaiting::addRequests()
         {own, stored.object().value("wrap_id"_L1).toString()});
     add("POST", "/api/v1/requests");
     add("POST", "/api/v1/requests/read");
+    add("POST", "/api/v1/request-sets");
     QCOMPARE(
         m_fixture
             ->asAgent(

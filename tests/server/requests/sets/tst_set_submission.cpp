@@ -1,4 +1,5 @@
 // Submitting and checking a set, and correcting or undoing its members.
+#include "server/requests/key_rules.h"
 #include "server/requests/sets/set_rules.h"
 #include "tests/server/requests/sets/set_broker.h"
 
@@ -64,13 +65,16 @@ private Q_SLOTS:
         QVERIFY(!m_broker->submit(changeOf(u"app/single"_s)).contains(u"set"));
     }
 
-    void membersKeepTheOrderInWhichTheyWereSent()
+    void largestSetKeepsTheOrderInWhichItWasSent()
     {
+        QStringList keys;
+        while (keys.size() < domain::maxKeys)
+            keys.append(u"KEY_%1"_s.arg(keys.size()));
         QStringList refs;
         QJsonArray bodies;
         for (int at = api::maxSetSize; at > 0; --at) {
             refs.append(u"app/%1"_s.arg(at));
-            bodies.append(changeOf(refs.last()));
+            bodies.append(SetBroker::patchOf(refs.last(), keys));
         }
         const QJsonArray members = m_broker->trySubmitSet(bodies).json().toArray();
         QCOMPARE(test::eachOf(members, u"target_secret_ref"_s), refs);
