@@ -9,6 +9,8 @@
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
 
+#include <algorithm>
+
 namespace sb::handlers {
 
 using namespace Qt::StringLiterals;
@@ -197,8 +199,6 @@ Submission readUndo(const http::Request &request, ObjectReader &reader)
 
 Submission readSetMember(const http::Request &request, const JsonNode &body, const QString &type)
 {
-    if (!body.isObject())
-        http::refuse(core::ErrorCode::InvalidField, u"must be an object"_s, body.pointer());
     if (type == "undo"_L1) {
         ObjectReader reader(body);
         const QUuid undoesId = reader.requiredUuid(u"undoes_id");
@@ -243,6 +243,9 @@ std::vector<Submission> setMembersFrom(const http::Request &request, int minSize
         http::refuse(core::ErrorCode::InvalidValue, core::unknownWord(u"type", type, types),
                      u"/type"_s);
     const std::vector<JsonNode> bodies = list.value().elements();
+    if (const auto other = std::ranges::find_if_not(bodies, &JsonNode::isObject);
+        other != bodies.end())
+        http::refuse(core::ErrorCode::InvalidField, u"must be an object"_s, other->pointer());
     if (std::ssize(bodies) < minSize || std::ssize(bodies) > api::maxSetSize)
         http::refuse(
             core::ErrorCode::InvalidValue,
