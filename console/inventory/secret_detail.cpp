@@ -104,7 +104,7 @@ void SecretDetail::makeFooter()
             tr("Request new values. Hold Shift or Ctrl to select multiple secrets in the list"),
             [this] {
                 if (m_rows.size() > 1)
-                    changeSeveral(m_rows);
+                    changeSeveral(m_rows)->preferSet();
                 else
                     request(preset(RequestType::Patch));
             });
@@ -385,7 +385,7 @@ void SecretDetail::requestNew()
     inboxBeside(m_page).openSubmit(dialog);
 }
 
-void SecretDetail::changeSeveral(const std::vector<api::DiscoveredSecret> &rows)
+ChangeSeveralDialog *SecretDetail::changeSeveral(const std::vector<api::DiscoveredSecret> &rows)
 {
     auto secrets = rows | std::views::transform(toChange) | std::ranges::to<std::vector>();
     auto *dialog =
@@ -394,6 +394,7 @@ void SecretDetail::changeSeveral(const std::vector<api::DiscoveredSecret> &rows)
     connect(dialog, &ChangeSeveralDialog::noticeRaised, &m_page, &Page::showNotice);
     connect(dialog, &QDialog::finished, &m_page, &Page::refresh);
     dialog->open();
+    return dialog;
 }
 
 void SecretDetail::rotate()

@@ -11,6 +11,8 @@ class QMenu;
 
 namespace sb::console {
 
+class ChangeSeveralDialog;
+
 class SecretDetail final : public QObject
 {
 public:
@@ -34,7 +36,8 @@ public:
     void fillMenu(QMenu &menu);
 
     void requestNew();
-    void changeSeveral(const std::vector<api::DiscoveredSecret> &rows);
+    /// Returns the form that it has opened.
+    ChangeSeveralDialog *changeSeveral(const std::vector<api::DiscoveredSecret> &rows);
 
 private:
     void makeFooter();

@@ -66,6 +66,40 @@ bool isTemporaryError(const client::ApiError &error)
            error.status == 408 || error.status == 429;
 }
 
+/// Fails if this machine has saved a signed order under the ID of an unsigned request.
+ApiResult<void> checkHasNoOrder(const AccessRequest &request)
+{
+    const auto fresh =
+        lock::findKeptOrder(request.id).andThen([](const std::optional<lock::KeptOrder> &kept) {
+            return lock::checkNewId(kept, std::nullopt);
+        });
+    if (!fresh)
+        return client::apiFailure(client::ApiError::malformed(fresh.error().message, 0));
+    return {};
+}
+
+client::RequestDraft secretOfDraft(const api::PlacedDraft &draft)
+{
+    return {{.targetProviderType = draft.targetProviderType,
+             .targetProviderConfig = draft.targetProviderConfig,
+             .targetSecretRef = draft.targetSecretRef,
+             .clusterName = draft.clusterName,
+             .unnamedStore = draft.unnamedStore}};
+}
+
+/// Returns a set of these changes, with a placeholder for each value.
+client::SetDraft setToCheck(const std::vector<api::PlacedDraft> &drafts)
+{
+    client::SetDraft set;
+    for (const api::PlacedDraft &draft : drafts) {
+        set.members.push_back({.draft = secretOfDraft(draft)});
+        for (const QString &key : draft.targetKeys)
+            set.members.back().values.push_back(
+                {.keyName = key, .isRemoved = draft.removedKeys.contains(key)});
+    }
+    return set;
+}
+
 } // namespace
 
 client::ResponseCallback<AccessRequest> withoutOrder(client::ResponseCallback<AccessRequest> done)
@@ -73,36 +107,77 @@ client::ResponseCallback<AccessRequest> withoutOrder(client::ResponseCallback<Ac
     return [done = std::move(done)](ApiResult<AccessRequest> response) {
         if (!response)
             return done(std::move(response));
-        const auto fresh = lock::findKeptOrder(response->id)
-                               .andThen([](const std::optional<lock::KeptOrder> &kept) {
-                                   return lock::checkNewId(kept, std::nullopt);
-                               });
-        if (!fresh)
-            return done(client::apiFailure(client::ApiError::malformed(fresh.error().message, 0)));
+        if (const auto fresh = checkHasNoOrder(*response); !fresh)
+            return done(client::apiFailure(fresh));
         done(std::move(response));
     };
+}
+
+api::PlacedDraft placedDraftOf(const client::RequestDraft &draft, api::RequestType type,
+                               const QStringList &keys, const QStringList &removed)
+{
+    api::PlacedDraft wanted{{.type = type,
+                             .targetProviderType = draft.targetProviderType,
+                             .targetProviderConfig = draft.targetProviderConfig,
+                             .targetSecretRef = draft.targetSecretRef,
+                             .clusterName = draft.clusterName,
+                             .unnamedStore = draft.unnamedStore,
+                             .targetKeys = keys,
+                             .removedKeys = removed}};
+    for (QStringList *names : {&wanted.targetKeys, &wanted.removedKeys}) {
+        names->removeAll(QString());
+        names->removeDuplicates();
+    }
+    return wanted;
+}
+
+void RequestSender::notePreview(const api::PlacedDraft &draft, bool isLocked)
+{
+    const AskedPlace place{lock::typedLocationOf(secretOfDraft(draft)), draft.unnamedStore};
+    if (!std::ranges::contains(m_checkedPlaces, place))
+        m_checkedPlaces.push_back(place);
+    if (isLocked && !std::ranges::contains(m_lockedOnServer, place.first))
+        m_lockedOnServer.push_back(place.first);
 }
 
 void RequestSender::preview(const api::PlacedDraft &draft, QObject *context,
                             const client::ResponseCallback<api::RequestPreview> &done)
 {
-    const AskedPlace place{
-        lock::typedLocationOf({.targetProviderType = draft.targetProviderType,
-                               .targetProviderConfig = draft.targetProviderConfig,
-                               .targetSecretRef = draft.targetSecretRef,
-                               .clusterName = draft.clusterName}),
-        draft.unnamedStore};
-    const auto take = [this, place, done](const ApiResult<api::RequestPreview> &response) {
-        if (response && !std::ranges::contains(m_checkedPlaces, place))
-            m_checkedPlaces.push_back(place);
-        if (response && response->isLocked && !std::ranges::contains(m_lockedOnServer, place.first))
-            m_lockedOnServer.push_back(place.first);
+    const auto take = [this, draft, done](const ApiResult<api::RequestPreview> &response) {
+        if (response)
+            notePreview(draft, response->isLocked);
         done(response);
     };
     m_session.broker().exchange({.method = "POST",
                                  .path = contract::pathOf(contract::routes::requestsPreview),
                                  .body = api::creationBody(draft)},
                                 context, client::converted<api::RequestPreview>(take));
+}
+
+void RequestSender::previewAll(const std::vector<api::PlacedDraft> &drafts, QObject *context,
+                               const client::ResponseCallback<Previews> &done)
+{
+    if (drafts.size() == 1)
+        return preview(drafts.front(), context, [done](const auto &response) {
+            if (!response && isTemporaryError(response.error()))
+                return done(client::apiFailure(response));
+            done(Previews{response ? std::optional(*response) : std::nullopt});
+        });
+    const auto take = [this, drafts, done](const ApiResult<client::SetCheck> &response) {
+        if (!response)
+            return done(client::apiFailure(response));
+        if (response->members.size() != drafts.size())
+            return done(client::apiFailure(
+                client::ApiError::malformed(tr("The server did not check every secret."), 0)));
+        Previews previews;
+        for (const client::MemberCheck &member : response->members) {
+            if (member.preview)
+                notePreview(drafts[previews.size()], member.preview->isLocked);
+            previews.push_back(member.preview);
+        }
+        done(previews);
+    };
+    m_session.requests().checkSet(setToCheck(drafts), context, take);
 }
 
 bool RequestSender::mustAskFor(const client::RequestDraft &draft) const
@@ -121,27 +196,22 @@ bool RequestSender::mustAskForLocks(const std::vector<client::RequestDraft> &dra
 void RequestSender::askForLocks(const std::vector<client::RequestDraft> &drafts, QObject *context,
                                 const client::ResponseCallback<void> &done)
 {
-    const auto next =
-        std::ranges::find_if(drafts, std::bind_front(&RequestSender::mustAskFor, this));
-    if (next == drafts.end())
+    std::vector<api::PlacedDraft> missing;
+    for (const client::RequestDraft &draft : drafts) {
+        if (mustAskFor(draft))
+            missing.push_back(placedDraftOf(draft, api::RequestType::Patch, {}));
+    }
+    if (missing.empty())
         return done({});
-    const AskedPlace place{lock::typedLocationOf(*next), next->unnamedStore};
-    preview({{.type = api::RequestType::Patch,
-              .targetProviderType = next->targetProviderType,
-              .targetProviderConfig = next->targetProviderConfig,
-              .targetSecretRef = next->targetSecretRef,
-              .clusterName = next->clusterName,
-              .unnamedStore = next->unnamedStore}},
-            context,
-            [this, place, drafts, context, done](const ApiResult<api::RequestPreview> &response) {
-                if (!response && isTemporaryError(response.error()))
-                    return done(client::apiFailure(response));
-                // Continue without a preview, because a user may request a secret that they aren't
-                // allowed to list.
-                if (!response)
-                    m_checkedPlaces.push_back(place);
-                askForLocks(drafts, context, done);
-            });
+    previewAll(missing, context, [this, missing, done](const ApiResult<Previews> &response) {
+        if (!response)
+            return done(client::apiFailure(response));
+        // Continue without a preview, because a user may request a secret that they aren't allowed
+        // to list.
+        for (const api::PlacedDraft &draft : missing)
+            notePreview(draft, false);
+        done({});
+    });
 }
 
 FoundLock RequestSender::lockOf(const AccessRequest &draft) const
@@ -173,6 +243,43 @@ RequestSender::unconfirmedOf(const std::vector<client::RequestDraft> &drafts) co
     return secretsToConfirm(secrets, m_intended);
 }
 
+Result<void> RequestSender::checkIntended(const client::RequestDraft &draft,
+                                          const std::vector<client::PatchValue> &values) const
+{
+    const QString notice = plainNotice(lock::typedLocationOf(draft), m_intended);
+    if (lock::carriesValue(values) && !notice.isEmpty())
+        return failure(core::Error{.message = tr("%1 Submit again to confirm.").arg(notice)});
+    return {};
+}
+
+void RequestSender::sendSet(const client::SetDraft &set, const client::KeyText &key,
+                            QObject *context,
+                            const client::ResponseCallback<client::Page<AccessRequest>> &done)
+{
+    for (const client::SetMemberDraft &member : set.members) {
+        // Check the secret itself, because lockOf() takes every undo for one of a signed order.
+        client::RequestDraft secret = member.draft;
+        secret.undoesId.reset();
+        const FoundLock found = lockOf(secret);
+        if (!found)
+            return done(notSent(found.error()));
+        if (*found)
+            return done(notSent({.message = tr("A set can't include a locked secret.")}));
+        if (const auto intended = checkIntended(member.draft, member.values); !intended)
+            return done(notSent(intended.error()));
+    }
+    m_session.requests().submitSet(set, key, context,
+                                   [done](ApiResult<client::Page<AccessRequest>> response) {
+                                       if (!response)
+                                           return done(std::move(response));
+                                       for (const AccessRequest &member : response->items) {
+                                           if (const auto fresh = checkHasNoOrder(member); !fresh)
+                                               return done(client::apiFailure(fresh));
+                                       }
+                                       done(std::move(response));
+                                   });
+}
+
 void RequestSender::sendPlain(const client::RequestDraft &draft, const RequestContent &content,
                               const client::KeyText &key, QObject *context,
                               const client::ResponseCallback<AccessRequest> &done)
@@ -180,9 +287,8 @@ void RequestSender::sendPlain(const client::RequestDraft &draft, const RequestCo
     const client::RequestApi &requests = m_session.requests();
     if (!content.values)
         return requests.submitRead(draft, content.keys, key, context, withoutOrder(done));
-    const QString notice = plainNotice(lock::typedLocationOf(draft), m_intended);
-    if (lock::carriesValue(*content.values) && !notice.isEmpty())
-        return done(notSent({.message = tr("%1 Submit again to confirm.").arg(notice)}));
+    if (const auto intended = checkIntended(draft, *content.values); !intended)
+        return done(notSent(intended.error()));
     requests.submitPatch(draft, *content.values, key, context, withoutOrder(done));
 }
 

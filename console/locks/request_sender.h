@@ -28,9 +28,17 @@ struct RequestContent
 [[nodiscard]] client::ResponseCallback<api::AccessRequest>
 withoutOrder(client::ResponseCallback<api::AccessRequest> done);
 
+/// Returns the request body for previewing a request on the secret in `draft`.
+[[nodiscard]] api::PlacedDraft placedDraftOf(const client::RequestDraft &draft,
+                                             api::RequestType type, const QStringList &keys,
+                                             const QStringList &removed = {});
+
 class RequestSender
 {
 public:
+    /// A secret that the user may not list has no preview.
+    using Previews = std::vector<std::optional<api::RequestPreview>>;
+
     /// `session` must outlive the sender.
     explicit RequestSender(Session &session) : m_session(session) {}
 
@@ -38,6 +46,9 @@ public:
     /// value is sent for that secret. `context` must not outlive the sender.
     void preview(const api::PlacedDraft &draft, QObject *context,
                  const client::ResponseCallback<api::RequestPreview> &done);
+    /// Like `preview`, but fetches the previews of 1 to `api::maxSetSize` changes with one call.
+    void previewAll(const std::vector<api::PlacedDraft> &drafts, QObject *context,
+                    const client::ResponseCallback<Previews> &done);
     /// True if the server must be asked whether one of the secrets is locked, because this machine
     /// has neither a lock file nor a preview for it.
     [[nodiscard]] bool mustAskForLocks(const std::vector<client::RequestDraft> &drafts) const;
@@ -63,6 +74,10 @@ public:
               const client::KeyText &key, QObject *context,
               const client::ResponseCallback<api::AccessRequest> &done);
 
+    /// Like `send`, for a whole set. It can't include locked secrets.
+    void sendSet(const client::SetDraft &set, const client::KeyText &key, QObject *context,
+                 const client::ResponseCallback<client::Page<api::AccessRequest>> &done);
+
     /// True once an order has been sent. The order is only saved on this machine when the response
     /// arrives.
     [[nodiscard]] bool hasSigned() const { return !m_attempts.empty(); }
@@ -80,6 +95,11 @@ private:
     using AskedPlace = std::pair<api::Location, std::optional<bool>>;
 
     [[nodiscard]] bool mustAskFor(const client::RequestDraft &draft) const;
+    void notePreview(const api::PlacedDraft &draft, bool isLocked);
+    /// Fails if the user must confirm the secret before these values are sent as plaintext.
+    [[nodiscard]] core::Result<void>
+    checkIntended(const client::RequestDraft &draft,
+                  const std::vector<client::PatchValue> &values) const;
     void sendPlain(const client::RequestDraft &draft, const RequestContent &content,
                    const client::KeyText &key, QObject *context,
                    const client::ResponseCallback<api::AccessRequest> &done);

@@ -1,6 +1,7 @@
 #include "console/requests/fields/key_value_editor.h"
 
 #include "console/requests/fields/value_file.h"
+#include "console/requests/fields/value_question.h"
 #include "console/style/icon.h"
 #include "console/style/text_style.h"
 #include "shared/api/provider_types.h"
@@ -365,6 +366,19 @@ bool KeyValueEditor::focusRefusedValue()
     if (refused != m_rows.end())
         (*refused)->focusValue();
     return refused != m_rows.end();
+}
+
+bool KeyValueEditor::focusDoubtfulValue()
+{
+    const auto doubtful = std::ranges::find_if(m_rows, [this](const KeyRow *row) {
+        if (!row->is(Kind::Value) || row->isBlank())
+            return false;
+        const client::PatchValue entered = row->value();
+        return !entered.isKept && !valueProblems(keyOf(*row), entered.value).isEmpty();
+    });
+    if (doubtful != m_rows.end())
+        (*doubtful)->focusValue();
+    return doubtful != m_rows.end();
 }
 
 QStringList KeyValueEditor::keys() const

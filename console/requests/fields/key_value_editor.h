@@ -61,6 +61,8 @@ public:
     bool focusMissingValue();
     /// Like `focusMissingValue`, for a key whose pasted line couldn't be parsed.
     bool focusRefusedValue();
+    /// Focuses the first value that has a problem. Returns false if there is none.
+    bool focusDoubtfulValue();
     /// Like `focusMissingValue`, for any key whose value the user can type.
     bool focusFirstValue();
     /// Returns the keys that the request changes.

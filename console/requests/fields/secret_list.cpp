@@ -6,7 +6,6 @@
 #include "console/style/text_style.h"
 #include "console/style/tr.h"
 #include "console/widgets/text_block.h"
-#include "shared/api/alike_requests.h"
 #include "shared/client/call_series.h"
 #include "shared/client/request_api.h"
 
@@ -62,12 +61,24 @@ SecretList::SecretList(client::CallSlot &call, QWidget *parent)
     hide();
 }
 
-void SecretList::showHint(bool isSet)
+void SecretList::showHint(bool isSet, const QString &remark)
 {
     m_hint->setText(tr("%1, with the same reason, keys and entered values. Random values will "
-                       "differ for each secret.")
+                       "differ for each secret. %2")
                         .arg(isSet ? tr("The secrets will be requested as one set")
-                                   : tr("A separate request will be created for each secret")));
+                                   : tr("A separate request will be created for each secret"),
+                             remark)
+                        .trimmed());
+}
+
+void SecretList::showProblemAt(std::size_t index, const QString &text)
+{
+    for (std::size_t at = 0; at < m_entries.size(); ++at) {
+        QLabel &result = *m_entries[at].result;
+        result.setText(at == index ? text : QString());
+        setTone(result, u"bad"_s);
+        result.setVisible(at == index);
+    }
 }
 
 bool SecretList::add(const RequestDraft &secret, const QString &placeText,
@@ -76,7 +87,7 @@ bool SecretList::add(const RequestDraft &secret, const QString &placeText,
     if (std::any_of(m_entries.begin(), m_entries.end(),
                     [&](const Entry &each) { return secretIn(each.secret) == secretIn(secret); }))
         return true;
-    if (m_entries.size() == api::maxAtOnce)
+    if (m_entries.size() == api::maxSetSize)
         return false;
     auto *row = new QWidget(this);
     auto *name = new TextBlock(tr("Secret"), row);

@@ -45,7 +45,10 @@ public:
     SecretList(client::CallSlot &call, QWidget *parent);
 
     /// Updates the hint that says whether the secrets get separate requests or form a set.
-    void showHint(bool isSet);
+    /// `remark` follows it.
+    void showHint(bool isSet, const QString &remark = {});
+    /// Shows `text` as an error below the secret with that index, and hides all other results.
+    void showProblemAt(std::size_t index, const QString &text);
     /// Adds the path and place of `secret`, unless it's already listed. Returns false if the list
     /// is full.
     [[nodiscard]] bool add(const client::RequestDraft &secret, const QString &placeText,

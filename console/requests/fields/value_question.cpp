@@ -44,7 +44,8 @@ void showValueNotes(QLabel &label, const core::SecretBytes *value)
     setTone(label, hasProblem ? u"warning"_s : QString());
 }
 
-void confirmDoubts(const QStringList &doubts, QWidget *parent, const std::function<void()> &agreed)
+void confirmDoubts(const QStringList &doubts, QWidget *parent, const std::function<void()> &agreed,
+                   const std::function<void()> &declined)
 {
     if (doubts.isEmpty())
         return agreed();
@@ -57,6 +58,8 @@ void confirmDoubts(const QStringList &doubts, QWidget *parent, const std::functi
     question->setObjectName(u"valueQuestion"_s);
     question->setAttribute(Qt::WA_DeleteOnClose);
     QObject::connect(question, &QDialog::accepted, parent, agreed);
+    if (declined)
+        QObject::connect(question, &QDialog::rejected, parent, declined);
     question->open();
 }
 

@@ -20,7 +20,9 @@ namespace sb::console {
 void showValueNotes(QLabel &label, const core::SecretBytes *value);
 
 /// Calls `agreed` at once if there are no doubts, and otherwise only if the user confirms them.
-void confirmDoubts(const QStringList &doubts, QWidget *parent, const std::function<void()> &agreed);
+/// Calls `declined`, if set, if the user goes back instead.
+void confirmDoubts(const QStringList &doubts, QWidget *parent, const std::function<void()> &agreed,
+                   const std::function<void()> &declined = {});
 /// Returns the value problems to confirm. It also warns if several secrets would get the same whole
 /// value, because a username and its password would end up identical.
 [[nodiscard]] QStringList doubtsAbout(const std::vector<client::PatchValue> &values,

@@ -58,6 +58,9 @@ RevealDialog::RevealDialog(Session &session, const api::AccessRequest &request, 
     setObjectName(u"revealDialog"_s);
     QString terms = tr("You can reveal each value once. After you close this window, the values "
                        "can no longer be shown.");
+    if (!api::createsDatabaseUser(request) && (request.accessSeconds || request.accessRequestId))
+        terms =
+            tr("After you close this window, you can use “Reveal again” until your access ends.");
     if (api::createsDatabaseUser(request))
         terms = u"%1 %2"_s.arg(oneLine(api::ownDatabaseUserText(request)), terms).trimmed();
     else if (request.accessSeconds && !request.accessEndsAt)

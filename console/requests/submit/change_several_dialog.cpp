@@ -10,7 +10,6 @@
 #include "console/style/time_text.h"
 #include "console/texts/key_text.h"
 #include "console/widgets/text_block.h"
-#include "shared/api/alike_requests.h"
 #include "shared/api/later_text.h"
 #include "shared/api/placed_draft.h"
 #include "shared/api/request_text.h"
@@ -67,26 +66,34 @@ ChangeSeveralDialog::ChangeSeveralDialog(Session &session, std::vector<SecretToC
     setObjectName(u"changeSeveralDialog"_s);
     QString hint = tr("Keys left empty will not change. Credentials issued by another system will "
                       "stop working if you replace them with random values.");
-    if (std::cmp_greater(secrets.size(), api::maxAtOnce)) {
+    if (std::cmp_greater(secrets.size(), api::maxSetSize)) {
         hint += tr(" This form only includes the first %1 of %2 secrets.")
-                    .arg(api::maxAtOnce)
+                    .arg(api::maxSetSize)
                     .arg(secrets.size());
-        secrets.resize(api::maxAtOnce);
+        secrets.resize(api::maxSetSize);
     }
     setSubheading(hint);
     addReason();
     reasonField().setPlainText(reason);
     addToFooter(togetherBox());
-    togetherBox().setChecked(!secrets.empty() && secrets.front().draft.setSize);
-    connect(&togetherBox(), &QCheckBox::toggled, this, &ChangeSeveralDialog::showEffect);
+    connect(&togetherBox(), &QCheckBox::toggled, this, [this] {
+        m_prefersSet = false;
+        showEffect();
+    });
     for (const SecretToChange &secret : secrets)
         addEntry(secret);
     column().addStretch(1);
     showEffect();
     reasonField().setFocus();
     m_previewPause.setSingleShot(true);
-    m_previewPause.callOnTimeout(this, &ChangeSeveralDialog::previewNext);
-    previewNext();
+    m_previewPause.callOnTimeout(this, &ChangeSeveralDialog::fetchPreviews);
+    m_keysPause.setSingleShot(true);
+    m_keysPause.callOnTimeout(this, [this] {
+        for (Entry &entry : m_entries)
+            entry.needsPreview = entry.needsPreview || entry.awaitsKeys;
+        fetchPreviews();
+    });
+    fetchPreviews();
 }
 
 void ChangeSeveralDialog::addEntry(const SecretToChange &secret)
@@ -113,7 +120,6 @@ void ChangeSeveralDialog::addEntry(const SecretToChange &secret)
     entry.values->setKeys(std::exchange(entry.draft.targetKeys, {}));
     entry.values->setGenerated(std::exchange(entry.draft.generatedValues, {}));
     entry.values->setRemoved(std::exchange(entry.draft.removedKeys, {}));
-    entry.draft.setSize.reset();
     entry.values->shorten();
     entry.values->implyValueKey(impliesPlainValue(entry.draft.targetProviderType, {}));
     entry.effect->setObjectName(u"ownEffect"_s);
@@ -142,7 +148,7 @@ void ChangeSeveralDialog::addEntry(const SecretToChange &secret)
     connect(entry.values, &KeyValueEditor::edited, this, [this, at = m_entries.size()] {
         m_entries[at].needsPreview = true;
         noteEdit();
-        offerTogether();
+        showEffect();
         m_previewPause.start(std::chrono::milliseconds(300));
     });
     showLockIn(*entry.lockNote, entry.draft);
@@ -159,19 +165,31 @@ std::vector<client::RequestDraft> ChangeSeveralDialog::wantedSecrets() const
     return secrets;
 }
 
-void ChangeSeveralDialog::offerTogether()
+void ChangeSeveralDialog::preferSet()
 {
-    const bool asksOthers = std::ranges::any_of(m_entries, [](const Entry &entry) {
-        return entry.isWanted() && !entry.values->asked().isEmpty();
-    });
-    const std::vector<client::RequestDraft> secrets = wantedSecrets();
+    m_prefersSet = true;
+    showEffect();
+}
+
+QString ChangeSeveralDialog::whyNotTogether() const
+{
+    return whyNoSet(wantedSecrets(), std::ranges::any_of(m_entries, [](const Entry &entry) {
+                        return entry.isWanted() && !entry.values->asked().isEmpty();
+                    }));
+}
+
+QString ChangeSeveralDialog::offerTogether()
+{
     // Keep the box visible once it's checked, because only the user may turn a set into separate
-    // requests.
-    const bool isChosen = togetherBox().isChecked() && secrets.size() > 1;
-    // Hide the box after a partial success, because the remaining secrets can't form a set with
-    // requests that already exist.
-    togetherBox().setVisible(std::ranges::none_of(m_entries, &Entry::isCreated) &&
-                             (isChosen || (!asksOthers && canFormSet(secrets, requestSender()))));
+    // requests. Hide it after a partial success, because the remaining secrets can't form a set
+    // with requests that already exist.
+    const bool areSeveral =
+        wantedSecrets().size() > 1 && std::ranges::none_of(m_entries, &Entry::isCreated);
+    QString whyNot = areSeveral ? whyNotTogether() : QString();
+    togetherBox().setVisible(areSeveral && (togetherBox().isChecked() || whyNot.isEmpty()));
+    if (m_prefersSet && !togetherBox().isHidden())
+        togetherBox().setChecked(true);
+    return whyNot;
 }
 
 void ChangeSeveralDialog::showEffect()
@@ -190,10 +208,13 @@ void ChangeSeveralDialog::showEffect()
     }
     sendButton().setText(count > 1 ? tr("Request %1 &changes").arg(count) : tr("Request &change"));
     QStringList shared;
-    offerTogether();
+    const QString whyNot = offerTogether();
     QStringList lines{
         isTogether() ? tr("Nothing will be written until all %1 changes are approved.").arg(count)
                      : tr("A separate request will be created for each secret.")};
+    if (!whyNot.isEmpty())
+        lines.front() = isTogether() ? tr("%1 Deselect “Decide together” to continue.").arg(whyNot)
+                                     : u"%1 %2"_s.arg(whyNot, tr("Each will get its own request."));
     if (!m_entries.empty() && m_entries.front().draft.notBefore)
         lines.append(
             tr("Not before %1").arg(api::notBeforeText(m_entries.front().draft, currentTime())));
@@ -216,27 +237,35 @@ void ChangeSeveralDialog::showEffect()
     }
 }
 
-void ChangeSeveralDialog::previewNext()
+void ChangeSeveralDialog::fetchPreviews()
 {
-    const auto next = std::ranges::find_if(
-        m_entries, [](const Entry &entry) { return entry.needsPreview && !entry.isCreated; });
-    if (next == m_entries.end() || m_preview.isRunning() || !m_session.isSignedIn() ||
+    if (m_preview.isRunning() || !m_session.isSignedIn() ||
         !m_session.may(model::permissions::secretList))
         return;
-    next->needsPreview = false;
-    const api::PlacedDraft wanted =
-        placedDraftOf(next->draft, api::RequestType::Patch, keysWithValue(*next->values),
-                      next->values->removed());
+    std::vector<Entry *> entries;
+    std::vector<api::PlacedDraft> drafts;
+    for (Entry &entry : m_entries) {
+        if (!std::exchange(entry.needsPreview, false) || entry.isCreated)
+            continue;
+        entries.push_back(&entry);
+        drafts.push_back(placedDraftOf(entry.draft, api::RequestType::Patch,
+                                       keysWithValue(*entry.values), entry.values->removed()));
+    }
+    if (entries.empty())
+        return;
+    const auto take = [this, entries](const client::ApiResult<RequestSender::Previews> &response) {
+        // Ignore errors. The form works without previews, and any problem with a request is
+        // reported on submission.
+        const auto previews = response.value_or(RequestSender::Previews(entries.size()));
+        for (std::size_t at = 0; at < entries.size(); ++at)
+            showPreview(*entries[at], previews[at].value_or(api::RequestPreview()));
+        showEffect();
+        if (!m_keysPause.isActive() && std::ranges::any_of(m_entries, &Entry::awaitsKeys))
+            m_keysPause.start(keysPause);
+        fetchPreviews();
+    };
     QObject *context = m_preview.start();
-    requestSender().preview(
-        wanted, context,
-        m_preview.ending<api::RequestPreview>(
-            [this, next](const client::ApiResult<api::RequestPreview> &response) {
-                // Ignore errors. The form works without a preview, and any problem with the request
-                // is reported on submission.
-                showPreview(*next, response ? *response : api::RequestPreview());
-                previewNext();
-            }));
+    requestSender().previewAll(drafts, context, m_preview.ending<RequestSender::Previews>(take));
 }
 
 void ChangeSeveralDialog::showPreview(Entry &entry, const api::RequestPreview &preview)
@@ -249,14 +278,9 @@ void ChangeSeveralDialog::showPreview(Entry &entry, const api::RequestPreview &p
     const QStringList rule{preview.isProduction ? tr("Production.") : QString(),
                            api::withLocalTimes(preview.approvalText), preview.justificationHint};
     entry.rule = oneLine(rule.join(u' ').simplified());
-    showEffect();
     showPreviewWarnings(*entry.warnings, preview);
     entry.tick->setAccessibleDescription(previewWarnings(preview).join(u'\n'));
-    if (preview.keyChanges.isRefreshing)
-        QTimer::singleShot(keysPause, this, [this, &entry] {
-            entry.needsPreview = true;
-            previewNext();
-        });
+    entry.awaitsKeys = preview.keyChanges.isRefreshing;
 }
 
 void ChangeSeveralDialog::showLocks()
@@ -342,19 +366,30 @@ void ChangeSeveralDialog::sendConfirmed()
 
 void ChangeSeveralDialog::sendAsSet(const Contents &contents)
 {
-    std::vector<SetSubmission::Member> members;
+    if (const QString whyNot = whyNotTogether(); !whyNot.isEmpty())
+        return showProblem(tr("Nothing was submitted. %1").arg(whyNot));
+    client::SetDraft set;
+    m_members.clear();
     for (std::size_t at = 0; at < contents.size(); ++at) {
         if (!contents[at].values)
             continue;
-        members.push_back({.draft = m_entries[at].draft, .content = contents[at]});
-        members.back().draft.justification = reason();
+        m_members.push_back(at);
+        set.members.push_back(setMemberOf(m_entries[at].draft, contents[at]));
+        set.members.back().draft.justification = reason();
     }
-    submitSet(std::move(members), [this](const std::vector<api::AccessRequest> &created) {
+    submitSet(set, [this](const std::vector<api::AccessRequest> &created) {
         m_created = created;
         for (Entry &entry : m_entries)
             entry.isCreated = true;
         endAttempt();
     });
+}
+
+void ChangeSeveralDialog::showMemberProblem(std::size_t index, const QString &text)
+{
+    const Entry &entry = m_entries[m_members.at(index)];
+    showEntryResult(*entry.result, text, u"bad"_s);
+    entry.tick->setFocus();
 }
 
 void ChangeSeveralDialog::sendFrom(std::size_t at, const Contents &contents, const QString &reason)

@@ -21,8 +21,7 @@ struct SecretToChange
     QString name = {};
     /// Identifies the secret. The form asks for the values of `targetKeys`, and lists the other
     /// known keys.
-    /// `removedKeys` and `generatedValues` are preselected, and `setSize` selects “Decide
-    /// together”.
+    /// `removedKeys` and `generatedValues` are preselected.
     client::RequestDraft draft = {};
 };
 
@@ -31,10 +30,14 @@ class ChangeSeveralDialog final : public RequestForm
     Q_OBJECT
 
 public:
-    /// `session` must outlive the dialog. Only the first api::maxAtOnce secrets are included, and
+    /// `session` must outlive the dialog. Only the first api::maxSetSize secrets are included, and
     /// the dialog says so.
     ChangeSeveralDialog(Session &session, std::vector<SecretToChange> secrets,
                         const QString &reason, QWidget *parent = nullptr);
+
+    /// Selects “Decide together” as soon as the secrets can form a set, unless the user has made a
+    /// choice by then.
+    void preferSet();
 
     /// Does nothing while the requests are being sent.
     void reject() override;
@@ -46,6 +49,7 @@ Q_SIGNALS:
 protected:
     void send() override;
     void showLocks() override;
+    void showMemberProblem(std::size_t index, const QString &text) override;
 
 private:
     struct Entry
@@ -62,6 +66,8 @@ private:
         QString rule = {};
         bool isProduction = false;
         bool needsPreview = true;
+        /// An agent is looking up the secret's keys, so a later preview will know more.
+        bool awaitsKeys = false;
         bool isCreated = false;
 
         [[nodiscard]] bool isWanted() const { return tick->isChecked() && !isCreated; }
@@ -72,11 +78,14 @@ private:
 
     void addEntry(const SecretToChange &secret);
     [[nodiscard]] std::vector<client::RequestDraft> wantedSecrets() const;
-    void offerTogether();
+    [[nodiscard]] QString whyNotTogether() const;
+    /// Updates “Decide together”. Returns why the secrets can't form a set, if that matters.
+    QString offerTogether();
     /// Updates the effect texts. A rule that several secrets share is shown once, in the note above
     /// the buttons.
     void showEffect();
-    void previewNext();
+    /// Fetches all missing previews with one call.
+    void fetchPreviews();
     void showPreview(Entry &entry, const api::RequestPreview &preview);
     /// Returns the entry's values. If it can't be sent, shows the reason at the entry and returns
     /// no values. Adds its secret to `unconfirmed` if the user must confirm it first.
@@ -93,6 +102,10 @@ private:
     std::vector<api::AccessRequest> m_created;
     client::CallSlot m_preview{this};
     QTimer m_previewPause;
+    QTimer m_keysPause;
+    /// The indexes of the entries in the set that was last submitted.
+    std::vector<std::size_t> m_members;
+    bool m_prefersSet = false;
 };
 
 } // namespace sb::console

@@ -28,24 +28,6 @@ auto placeIn(const api::RequestDraft &draft)
 
 } // namespace
 
-api::PlacedDraft placedDraftOf(const client::RequestDraft &draft, api::RequestType type,
-                               const QStringList &keys, const QStringList &removed)
-{
-    api::PlacedDraft wanted{{.type = type,
-                             .targetProviderType = draft.targetProviderType,
-                             .targetProviderConfig = draft.targetProviderConfig,
-                             .targetSecretRef = draft.targetSecretRef,
-                             .clusterName = draft.clusterName,
-                             .unnamedStore = draft.unnamedStore,
-                             .targetKeys = keys,
-                             .removedKeys = removed}};
-    for (QStringList *names : {&wanted.targetKeys, &wanted.removedKeys}) {
-        names->removeAll(QString());
-        names->removeDuplicates();
-    }
-    return wanted;
-}
-
 std::vector<api::SecretKey> knownKeysOf(const api::RequestPreview &preview,
                                         const std::vector<api::SecretKey> &dated)
 {

@@ -9,10 +9,6 @@
 
 namespace sb::console {
 
-/// Returns the request body for previewing a request on the secret in `draft`.
-[[nodiscard]] api::PlacedDraft placedDraftOf(const client::RequestDraft &draft,
-                                             api::RequestType type, const QStringList &keys,
-                                             const QStringList &removed = {});
 /// Returns the secret's keys from `preview`, with their timestamps taken from `dated`. Returns
 /// `dated` itself if the preview doesn't know the keys.
 [[nodiscard]] std::vector<api::SecretKey>

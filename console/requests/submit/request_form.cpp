@@ -1,24 +1,73 @@
 #include "console/requests/submit/request_form.h"
 
 #include "console/locks/plain_question.h"
+#include "console/requests/fields/key_value_editor.h"
 #include "console/requests/fields/value_question.h"
 #include "console/requests/submit/draft_preview.h"
+#include "console/session/error_text.h"
 #include "console/style/text_style.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/request_text.h"
 #include "shared/api/request_warnings.h"
 #include "shared/checks/reason_check.h"
-#include "shared/client/call_series.h"
+
+#include <algorithm>
 
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+/// Returns an error about a set's member as if that member had been submitted alone.
+client::ApiError withoutMemberPointers(client::ApiError error)
+{
+    for (core::ErrorDetail &detail : error.error.details)
+        detail.pointer = detail.pointer.section(u'/', 3, -1, QString::SectionIncludeLeadingSep);
+    std::erase_if(error.error.details, [&](const core::ErrorDetail &detail) {
+        return detail.pointer.isEmpty() && detail.detail == error.error.message;
+    });
+    return error;
+}
+
+} // namespace
+
+client::ApiError withUnifiedKeyPointers(client::ApiError error)
+{
+    for (core::ErrorDetail &detail : error.error.details) {
+        for (const QLatin1StringView member : {"/key_values_b64"_L1, "/target_keys"_L1}) {
+            if (detail.pointer.startsWith(member))
+                detail.pointer.replace(0, member.size(), u"/key_values"_s);
+        }
+        // The displayed error starts with the part of the pointer below the field, so make that
+        // part readable.
+        if (detail.pointer.endsWith("/generate/alphabet"_L1))
+            detail.pointer.replace(u"/generate/alphabet"_s, u" (%1)"_s.arg(tr("characters")));
+    }
+    return error;
+}
+
+client::SetMemberDraft setMemberOf(const client::RequestDraft &draft, const RequestContent &content)
+{
+    client::SetMemberDraft member{.draft = draft, .keys = content.keys};
+    if (!content.values)
+        return member;
+    for (const auto &[keyName, value, generate, isKept, isRemoved, ask] : *content.values)
+        member.values.push_back({keyName, value.clone(), generate, isKept, isRemoved, ask});
+    return member;
+}
+
 RequestForm::RequestForm(Session &session, const QString &title, const QString &sendText,
                          QWidget *parent)
     : FormDialog(title, sendText, Enter::DoesNothing, parent), m_sender(session),
-      m_set(session, m_sender, call()), m_hint(makeLabel(TextRole::Muted, {}, this))
-{}
+      m_hint(makeLabel(TextRole::Muted, {}, this))
+{
+    m_together->setObjectName(u"together"_s);
+    m_together->setAccessibleName(m_together->text());
+    m_together->setToolTip(tr("Submit these requests as a set, which approvers review in one step. "
+                              "No change is written until all are approved"));
+    m_together->hide();
+}
 
 void RequestForm::nameSecret(const QString &heading, const api::SecretDetails &secret)
 {
@@ -152,33 +201,53 @@ void RequestForm::confirmChanges(std::vector<PlannedChange> changes, const QStri
                (namesValueKey || !api::factsOf(each.draft.targetProviderType).impliesValueKey);
     });
     m_isEdited = false;
-    // Check for edits after the confirmation too, because locking the console wipes the values even
-    // while the confirmation is open.
     if (changes.empty())
-        return confirmDoubts(doubts, this, [this, agreed] {
-            if (!refusesEditedForm())
-                agreed();
-        });
-    const PlannedChange change = changes.front();
-    changes.erase(changes.begin());
-    // Fetch a fresh preview, because the form's own may be missing, outdated or for another secret.
-    api::PlacedDraft asked = change.draft;
-    // Omit the implied key, because the server doesn't report malformed JSON if the key is “value”.
-    if (change.isKeyImplied)
-        asked.targetKeys.clear();
-    const auto take = [=, this](const client::ApiResult<api::RequestPreview> &response) {
-        // After any error that isn't handled here, continue without a preview, because a user may
-        // request a secret that they can't list.
-        if (!response && (client::endsSeries(response.error()) || response.error().isTransient()))
+        return askAboutDoubts(doubts, agreed);
+    // An import needs a preview of its own, so there can be more changes than one call takes.
+    const auto end =
+        changes.begin() + std::min<std::ptrdiff_t>(std::ssize(changes), api::maxSetSize);
+    const std::vector<PlannedChange> now(changes.begin(), end);
+    changes.erase(changes.begin(), end);
+    // Fetch fresh previews, because the form's own may be missing, outdated or for another secret.
+    std::vector<api::PlacedDraft> asked;
+    for (const PlannedChange &change : now) {
+        asked.push_back(change.draft);
+        // Omit the implied key, because the server doesn't report malformed JSON if the key is
+        // “value”.
+        if (change.isKeyImplied)
+            asked.back().targetKeys.clear();
+    }
+    const auto take = [=, this](const client::ApiResult<RequestSender::Previews> &response) {
+        if (!response)
             return showRefusal(response.error());
         if (refusesEditedForm())
             return;
-        if (QStringList all = doubts;
-            checkPlannedChange(change, response ? &*response : nullptr, all))
-            confirmChanges(changes, all, agreed);
+        QStringList all = doubts;
+        for (std::size_t at = 0; at < now.size(); ++at) {
+            const std::optional<api::RequestPreview> &preview = (*response)[at];
+            if (!checkPlannedChange(now[at], preview ? &*preview : nullptr, all))
+                return;
+        }
+        confirmChanges(changes, all, agreed);
     };
     QObject *context = call().start();
-    m_sender.preview(asked, context, call().ending<api::RequestPreview>(take));
+    m_sender.previewAll(asked, context, call().ending<RequestSender::Previews>(take));
+}
+
+void RequestForm::askAboutDoubts(const QStringList &doubts, const std::function<void()> &agreed)
+{
+    // Check for edits after the confirmation too, because locking the console wipes the values even
+    // while the confirmation is open.
+    const auto proceed = [this, agreed] {
+        if (!refusesEditedForm())
+            agreed();
+    };
+    confirmDoubts(doubts, this, proceed, [this] {
+        for (KeyValueEditor *editor : findChildren<KeyValueEditor *>()) {
+            if (editor->isEnabled() && editor->focusDoubtfulValue())
+                return;
+        }
+    });
 }
 
 bool RequestForm::checkPlannedChange(const PlannedChange &change,
@@ -211,17 +280,60 @@ bool RequestForm::checkPlannedChange(const PlannedChange &change,
     return true;
 }
 
+QString RequestForm::whyNoSet(const std::vector<client::RequestDraft> &secrets, bool asksOthers,
+                              bool sharesEnvironment) const
+{
+    const auto because = [](const QString &cause) {
+        return tr("These secrets can't be decided together, because %1.").arg(cause);
+    };
+    if (std::cmp_greater(secrets.size(), api::maxSetSize))
+        return because(tr("a set can have at most %1").arg(api::maxSetSize));
+    for (const client::RequestDraft &draft : secrets) {
+        const client::RequestDraft &first = secrets.front();
+        if (draft.targetProviderType != first.targetProviderType ||
+            draft.clusterName != first.clusterName)
+            return because(tr("they are in different stores"));
+        if (!sharesEnvironment || draft.project != first.project ||
+            draft.environment != first.environment)
+            return because(tr("they are in different environments"));
+        if (const FoundLock found = m_sender.lockOf(draft); !found || *found)
+            return because(tr("%1 is locked").arg(oneLine(draft.targetSecretRef)));
+        if (api::factsOf(draft.targetProviderType).createsDatabaseUsers)
+            return because(tr("a set can't create database users"));
+    }
+    return asksOthers ? because(tr("someone else will enter a value")) : QString();
+}
+
 void RequestForm::submitSet(
-    std::vector<SetSubmission::Member> members,
+    const client::SetDraft &set,
     const std::function<void(const std::vector<api::AccessRequest> &)> &created)
 {
-    m_set.start(std::move(members), [this, created](const std::vector<api::AccessRequest> &requests,
-                                                    const QString &problem) {
-        if (problem.isEmpty())
-            created(requests);
+    using Members = client::Page<api::AccessRequest>;
+    QStringList secrets;
+    for (const client::SetMemberDraft &member : set.members)
+        secrets.append(oneLine(member.draft.targetSecretRef));
+    const auto take = [this, secrets, created](const client::ApiResult<Members> &response) {
+        if (response)
+            created(response->items);
         else
-            showProblem(problem);
-    });
+            showSetRefusal(response.error(), secrets);
+    };
+    QObject *context = call().start();
+    m_sender.sendSet(set, key().text(), context, call().ending<Members>(take));
+}
+
+void RequestForm::showSetRefusal(const client::ApiError &error, const QStringList &secrets)
+{
+    const std::optional<std::size_t> index = client::refusedMemberOf(error);
+    if (!index || std::cmp_greater_equal(*index, secrets.size()))
+        return fail(error);
+    const client::ApiError own = withUnifiedKeyPointers(withoutMemberPointers(error));
+    // All members share the reason, so its errors belong to that field.
+    if (std::ranges::contains(own.error.details, u"/justification"_s, &core::ErrorDetail::pointer))
+        return fail(own);
+    showMemberProblem(*index, problemText(own));
+    showProblem(tr("Nothing was submitted. %1: %2")
+                    .arg(secrets[static_cast<qsizetype>(*index)], problemText(own)));
 }
 
 } // namespace sb::console

@@ -4,11 +4,18 @@
 
 #include "console/forms/form_dialog.h"
 #include "console/locks/request_sender.h"
-#include "console/requests/submit/set_submission.h"
 
+#include <QCheckBox>
 #include <QPlainTextEdit>
 
 namespace sb::console {
+
+/// The server reports key errors under three different members. This maps them all to the form's
+/// single field for keys.
+[[nodiscard]] client::ApiError withUnifiedKeyPointers(client::ApiError error);
+/// Returns a member for a set, with a copy of the content's values.
+[[nodiscard]] client::SetMemberDraft setMemberOf(const client::RequestDraft &draft,
+                                                 const RequestContent &content);
 
 class RequestForm : public FormDialog
 {
@@ -70,6 +77,11 @@ protected:
     void confirmChanges(std::vector<PlannedChange> changes, const QStringList &doubts,
                         const std::function<void()> &agreed);
 
+    /// Returns a sentence that says why these secrets can't form a set, or an empty string. This is
+    /// only a local check, and the server may still refuse.
+    [[nodiscard]] QString whyNoSet(const std::vector<client::RequestDraft> &secrets,
+                                   bool asksOthers, bool sharesEnvironment = true) const;
+
     /// The “Decide together” check box. The subclass adds it to a layout, and shows it while its
     /// secrets can form a set.
     [[nodiscard]] QCheckBox &togetherBox() const { return *m_together; }
@@ -85,10 +97,13 @@ protected:
 
     [[nodiscard]] bool wantsSet() const { return m_wantsSet; }
 
-    /// Submits `members` as a set, and calls `created` once all of its requests exist. On failure,
+    /// Submits all members of `set` or none, and calls `created` with their requests. On failure,
     /// shows the error instead.
-    void submitSet(std::vector<SetSubmission::Member> members,
+    void submitSet(const client::SetDraft &set,
                    const std::function<void(const std::vector<api::AccessRequest> &)> &created);
+
+    /// Shows why the server refused the set's member with that index, next to that member.
+    virtual void showMemberProblem(std::size_t /*index*/, const QString & /*text*/) {}
 
 private:
     /// If `noteEdit` was called while the form was waiting, shows an error and returns true.
@@ -98,9 +113,12 @@ private:
     [[nodiscard]] bool checkPlannedChange(const PlannedChange &change,
                                           const api::RequestPreview *preview, QStringList &doubts);
 
+    void askAboutDoubts(const QStringList &doubts, const std::function<void()> &agreed);
+    /// `secrets` are the names of the set's members.
+    void showSetRefusal(const client::ApiError &error, const QStringList &secrets);
+
     RequestSender m_sender;
-    SetSubmission m_set;
-    QCheckBox *m_together = makeTogetherBox(this);
+    QCheckBox *m_together = new QCheckBox(tr("Decide together"), this);
     QPlainTextEdit *m_reason = new QPlainTextEdit(this);
     QLabel *m_hint;
     bool m_isEdited = false;

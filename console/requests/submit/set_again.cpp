@@ -43,12 +43,12 @@ ChangeSeveralDialog *makeFormForSet(Session &session, SetMembers members, QWidge
         draft.removedKeys = member.removedKeys;
         draft.generatedValues = member.generatedValues;
         draft.notBefore = api::waitsUntil(member, currentTime());
-        draft.setSize = std::ssize(members);
         secrets.push_back({.name = member.shownName(), .draft = std::move(draft)});
     }
     auto *form =
         new ChangeSeveralDialog(session, std::move(secrets), members.front().justification, parent);
     form->setAttribute(Qt::WA_DeleteOnClose);
+    form->preferSet();
     return form;
 }
 

@@ -8,7 +8,6 @@
 #include "console/style/time_text.h"
 #include "console/style/tr.h"
 #include "console/texts/key_text.h"
-#include "shared/api/alike_requests.h"
 #include "shared/api/later_text.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/request_text.h"
@@ -25,23 +24,6 @@ using client::ApiResult;
 using client::RequestDraft;
 
 namespace {
-
-/// The server reports key errors under three different members. This maps them all to the form's
-/// single field for keys.
-client::ApiError withUnifiedKeyPointers(client::ApiError error)
-{
-    for (core::ErrorDetail &detail : error.error.details) {
-        for (const QLatin1StringView member : {"/key_values_b64"_L1, "/target_keys"_L1}) {
-            if (detail.pointer.startsWith(member))
-                detail.pointer.replace(0, member.size(), u"/key_values"_s);
-        }
-        // The displayed error starts with the part of the pointer below the field, so make that
-        // part readable.
-        if (detail.pointer.endsWith("/generate/alphabet"_L1))
-            detail.pointer.replace(u"/generate/alphabet"_s, u" (%1)"_s.arg(tr("characters")));
-    }
-    return error;
-}
 
 /// A radio button whose mnemonic doesn't take the focus from the field that the user is typing in.
 class KindButton final : public QRadioButton
@@ -103,7 +85,7 @@ void SubmitRequestDialog::addSecretFields()
     fields->addWidget(&togetherBox());
     column().insertWidget(1, m_choiceFields);
     m_patch->setToolTip(tr("An agent will write the values after approval"));
-    m_read->setToolTip(tr("After approval, you can reveal each value once"));
+    m_read->setToolTip(tr("You can reveal the values after approval"));
     addField(u"/target_secret_ref"_s, tr("Secre&t"), &m_secret.picker());
     addBesideLabel(m_secret.picker(), {m_patch, m_read});
     continueIn(rest);
@@ -246,16 +228,13 @@ void SubmitRequestDialog::showFields()
     m_times->setSummary(due.isEmpty() ? tr("· %1").arg(m_later->summary())
                                       : tr("· %1 · due on %2").arg(m_later->summary(), due));
     // Keep the box visible once it's checked, because only the user may turn a set into separate
-    // requests.
-    const bool isChosen = togetherBox().isChecked() && allDrafts().size() > 1;
-    // Hide the box after a partial success, because the remaining secrets can't form a set with
-    // requests that already exist.
-    togetherBox().setVisible(
-        std::cmp_equal(m_several->missing().size(), m_several->secrets().size()) &&
-        (isChosen || ((!isPatch || m_values->asked().isEmpty()) &&
-                      m_several->sharesEnvironment(m_secret.environment()) &&
-                      canFormSet(allDrafts(), requestSender()))));
-    m_several->showHint(isTogether());
+    // requests. Hide it after a partial success, because the remaining secrets can't form a set
+    // with requests that already exist.
+    const bool areSeveral = allDrafts().size() > 1 && std::cmp_equal(m_several->missing().size(),
+                                                                     m_several->secrets().size());
+    const QString whyNot = areSeveral ? whyNotTogether() : QString();
+    togetherBox().setVisible(areSeveral && (togetherBox().isChecked() || whyNot.isEmpty()));
+    m_several->showHint(isTogether(), whyNot);
     const qsizetype count = m_several->missing().size() + (m_secret.path().isEmpty() ? 0 : 1);
     if (m_corrected)
         sendButton().setText(tr("Submit &correction"));
@@ -267,6 +246,12 @@ void SubmitRequestDialog::showFields()
     else
         sendButton().setText(count > 1 ? tr("Re&quest to read %1 secrets").arg(count)
                                        : tr("Re&quest read"));
+}
+
+QString SubmitRequestDialog::whyNotTogether() const
+{
+    return whyNoSet(allDrafts(), m_patch->isChecked() && !m_values->asked().isEmpty(),
+                    m_several->sharesEnvironment(m_secret.environment()));
 }
 
 void SubmitRequestDialog::showHeading(bool isProduction)
@@ -313,6 +298,8 @@ void SubmitRequestDialog::showPreview()
              : QString(),
          m_correctsMember ? tr("It will stay in the set, whose other secrets keep their approvals.")
                           : QString(),
+         m_endsLinks ? tr("Any links you have sent will stop working, so you'll need new ones.")
+                     : QString(),
          isAlone ? oneLine(api::withLocalTimes(preview.approvalText)) : QString(),
          m_isRotation
              ? tr("“Random” does not update the password in the database or service it belongs to.")
@@ -397,6 +384,9 @@ void SubmitRequestDialog::makeCorrection(const api::AccessRequest &earlier)
     if (!earlier.isSigned())
         m_values->keepValues();
     m_another->hide();
+    m_endsLinks = std::ranges::any_of(earlier.askedValues, [](const api::AskedValue &value) {
+        return value.isByLink() && !value.enteredAt;
+    });
     // A member of a set must keep its secret, type and scheduled time.
     m_correctsMember = isInSetOfChanges(earlier);
     m_choiceFields->setDisabled(m_correctsMember);
@@ -529,7 +519,7 @@ bool SubmitRequestDialog::listSecret()
         place.append(tr("Locked"));
     if (!m_several->add(draft(), place.join(u" · "_s), m_secret.environment())) {
         showFault(u"/target_secret_ref"_s,
-                  tr("You can request up to %1 secrets at a time.").arg(api::maxAtOnce));
+                  tr("You can request up to %1 secrets at a time.").arg(api::maxSetSize));
         return false;
     }
     requestSender().noteIntended(m_secret.typedPath());
@@ -628,17 +618,25 @@ void SubmitRequestDialog::submit(const RequestDraft &asked, const RequestContent
         sendOne(asked, key().text(), context,
                 call().ending<api::AccessRequest>(
                     [this](const auto &response) { takeResponse(response); }));
-    } else if (wantsSet()) {
-        std::vector<SetSubmission::Member> members;
-        for (const RequestDraft &each : allDrafts())
-            members.push_back({.draft = each, .content = content});
-        submitSet(std::move(members), [this](const std::vector<api::AccessRequest> &created) {
-            Q_EMIT submittedSeveral(created);
-            endAsSent();
-        });
     } else if (listSecret()) {
-        m_several->submitEach(draft(), sendOne);
+        if (wantsSet())
+            submitAsSet(content);
+        else
+            m_several->submitEach(draft(), sendOne);
     }
+}
+
+void SubmitRequestDialog::submitAsSet(const RequestContent &content)
+{
+    if (const QString whyNot = whyNotTogether(); !whyNot.isEmpty())
+        return showProblem(tr("Nothing was submitted. %1").arg(whyNot));
+    client::SetDraft set{.type = content.values ? client::SetType::Patch : client::SetType::Read};
+    for (const RequestDraft &each : allDrafts())
+        set.members.push_back(setMemberOf(each, content));
+    submitSet(set, [this](const std::vector<api::AccessRequest> &created) {
+        Q_EMIT submittedSeveral(created);
+        endAsSent();
+    });
 }
 
 void SubmitRequestDialog::takeResponse(const ApiResult<api::AccessRequest> &response)

@@ -53,6 +53,11 @@ protected:
     void send() override;
     void showLocks() override;
 
+    void showMemberProblem(std::size_t index, const QString &text) override
+    {
+        m_several->showProblemAt(index, text);
+    }
+
 private:
     void addSecretFields();
     void addKeys();
@@ -62,6 +67,7 @@ private:
     /// Shows the fields for the secret, which `startAt` has hidden.
     void openChoice();
     void showFields();
+    [[nodiscard]] QString whyNotTogether() const;
     void showHeading(bool isProduction);
     void showPreview();
     void makeCorrection(const api::AccessRequest &earlier);
@@ -89,6 +95,7 @@ private:
     /// the user to confirm and then submits again.
     [[nodiscard]] bool maySendValues(const client::RequestDraft &asked);
     void submit(const client::RequestDraft &asked, const RequestContent &content);
+    void submitAsSet(const RequestContent &content);
     void takeResponse(const client::ApiResult<api::AccessRequest> &response);
     void endSeveral(const std::vector<api::AccessRequest> &created);
     void endAsSent();
@@ -123,6 +130,8 @@ private:
     std::optional<QUuid> m_corrected;
     /// True if the corrected request is in a set of changes.
     bool m_correctsMember = false;
+    /// True if the corrected request is still waiting for a value from someone with a link.
+    bool m_endsLinks = false;
     bool m_isRotation = false;
     /// True if the form was opened for a given secret. If it then goes unused, it must not
     /// overwrite the saved draft.

@@ -47,6 +47,10 @@ UndoDialog::UndoDialog(Session &session, const api::AccessRequest &request, Star
                                                       ? tr("The others")
                                                       : tr("Any others that are written")));
     }
+    if (!isAgain && request.set && request.set->openUndoId)
+        addNote(u"openUndo"_s)
+            ->showMessage(Tone::Warning, tr("An undo has already been requested for this set. "
+                                            "Check whether it includes this secret."));
     Banner *effect = addNote(u"consequence"_s);
     effect->showMessage(Tone::Info,
                         tr("%1 This needs the same approvals as any other change to this secret.")

@@ -6,6 +6,7 @@
 #include "console/requests/view/set_members.h"
 #include "console/session/error_text.h"
 #include "console/style/text_style.h"
+#include "console/style/tr.h"
 #include "console/widgets/fact_area.h"
 #include "shared/model/request_warning.h"
 
@@ -25,12 +26,28 @@ CardLine lineOfUndo(const AccessRequest &member, const Sentence &note)
             .note = note};
 }
 
+Sentence skippedNote(const QString &why)
+{
+    return Sentence().add(tr("Skipped. %1").arg(why), Emphasis::Caution);
+}
+
+/// Returns why there is nothing to undo for this member, or an empty string.
+QString whyNoUndo(const AccessRequest &member)
+{
+    if (isOutcomeUnknown(member))
+        return tr("It may have been written. Check it in the store.");
+    if (member.status != api::RequestStatus::Executed)
+        return tr("It was not written.");
+    return member.undo ? tr("It has already been undone.") : QString();
+}
+
 } // namespace
 
 bool canUndoSet(const SetMembers &members)
 {
     return std::ranges::any_of(members, [](const AccessRequest &member) {
-        return member.mayUndo.value_or(false) && member.set && member.set->counts.open() == 0;
+        return member.mayUndo.value_or(false) && member.set && member.set->counts.open() == 0 &&
+               !member.set->openUndoId;
     });
 }
 
@@ -49,7 +66,7 @@ UndoSetDialog::UndoSetDialog(Session &session, SetMembers members, QWidget *pare
     column().insertWidget(1, new LimitedArea(tr("Secrets in this set"), list, this), 1);
     addReason();
     reasonField().setFocus();
-    checkNext();
+    check();
 }
 
 void UndoSetDialog::offerOnly(const QString &secret, const std::function<void()> &undoOnly)
@@ -71,61 +88,80 @@ void UndoSetDialog::offerOnly(const QString &secret, const std::function<void()>
 
 void UndoSetDialog::reject()
 {
-    // Closing during the calls would leave an incomplete set behind.
+    // Closing during the call would hide whether the undo was requested.
     if (!asksToWait())
         RequestForm::reject();
 }
 
-void UndoSetDialog::checkNext()
+client::SetDraft UndoSetDialog::draftOf(const std::vector<Undo> &undos) const
 {
-    sendButton().setEnabled(false);
-    if (m_lines.size() == m_members.size())
-        return showPlan();
-    const AccessRequest &member = m_members[m_lines.size()];
-    if (isOutcomeUnknown(member))
-        skipMember(tr("It may have been written. Check it in the store."));
-    else if (member.status != api::RequestStatus::Executed)
-        skipMember(tr("It was not written."));
-    else if (member.undo)
-        skipMember(tr("It has already been undone."));
-    else
-        m_session.requests().previewUndo(member.id, m_preview,
-                                         std::bind_front(&UndoSetDialog::takePreview, this));
-}
-
-void UndoSetDialog::skipMember(const QString &why)
-{
-    m_lines.push_back(lineOfUndo(m_members[m_lines.size()],
-                                 Sentence().add(tr("Skipped. %1").arg(why), Emphasis::Caution)));
-    checkNext();
-}
-
-void UndoSetDialog::takePreview(const client::ApiResult<api::UndoPreview> &response)
-{
-    if (!response) {
-        const core::ErrorCode code = response.error().error.code;
-        if (code == core::ErrorCode::WrongState || code == core::ErrorCode::MissingPermission)
-            return skipMember(oneLine(problemText(response.error())));
-        sendButton().setEnabled(true);
-        return fail(response.error());
+    client::SetDraft set{.type = client::SetType::Undo};
+    for (const Undo &undo : undos) {
+        client::RequestDraft draft = draftForSecretOf(m_members[undo.member]);
+        draft.undoesId = m_members[undo.member].id;
+        draft.justification = reason();
+        draft.overwriteNewer = undo.overwriteNewer;
+        set.members.push_back({.draft = std::move(draft)});
     }
-    const AccessRequest &member = m_members[m_lines.size()];
-    Sentence note(oneLine(keysText(member)));
-    for (const QString &code : response->warnings)
+    return set;
+}
+
+void UndoSetDialog::check()
+{
+    m_lines.clear();
+    std::vector<Undo> written;
+    for (const AccessRequest &member : m_members) {
+        const QString whyNot = whyNoUndo(member);
+        if (whyNot.isEmpty())
+            written.push_back({.member = m_lines.size()});
+        m_lines.push_back(lineOfUndo(member, skippedNote(whyNot)));
+    }
+    if (written.empty())
+        return showPlan();
+    sendButton().setEnabled(false);
+    m_session.requests().checkSet(
+        draftOf(written), m_check,
+        [this, written](const client::ApiResult<client::SetCheck> &response) {
+            // The button retries the check.
+            sendButton().setEnabled(true);
+            if (!response)
+                return fail(response.error());
+            if (response->members.size() != written.size())
+                return showProblem(tr("The server did not check every secret."));
+            for (std::size_t at = 0; at < written.size(); ++at)
+                takeCheck(written[at].member, response->members[at]);
+            showPlan();
+        });
+}
+
+void UndoSetDialog::takeCheck(std::size_t member, const client::MemberCheck &result)
+{
+    Sentence &note = m_lines[member].note;
+    // Ignore any refusal that comes with a preview, because the user hasn't entered a reason yet.
+    if (!result.undoPreview) {
+        note = skippedNote(result.refusal ? oneLine(problemText(*result.refusal)) : QString());
+        return;
+    }
+    note = oneLine(keysText(m_members[member]));
+    for (const QString &code : result.undoPreview->warnings)
         note.addItem(model::warningText(code), model::warningLevel(code) == "danger"_L1
                                                    ? Emphasis::Alarm
                                                    : Emphasis::Caution);
-    if (!response->warnings.isEmpty())
-        m_warned.append(member.shownName());
-    m_lines.push_back(lineOfUndo(member, note));
-    m_undos.push_back({.draft = draftForSecretOf(member),
-                       .undoneId = member.id,
-                       .overwriteNewer = response->overwriteNewer});
-    checkNext();
+    if (!result.undoPreview->warnings.isEmpty())
+        m_warned.append(m_members[member].shownName());
+    m_undos.push_back({.member = member, .overwriteNewer = result.undoPreview->overwriteNewer});
+}
+
+void UndoSetDialog::showMemberProblem(std::size_t index, const QString &text)
+{
+    std::vector<CardLine> lines = m_lines;
+    lines[m_undos.at(index).member].note.addItem(oneLine(text), Emphasis::Alarm);
+    m_card->setLines(lines, {lineOfHiddenMembers(m_members)});
 }
 
 void UndoSetDialog::showPlan()
 {
+    m_isChecked = true;
     clearProblem();
     m_card->setLines(m_lines, {lineOfHiddenMembers(m_members)});
     const int count = static_cast<int>(m_undos.size());
@@ -150,27 +186,27 @@ void UndoSetDialog::showPlan()
 
 void UndoSetDialog::send()
 {
-    if (m_lines.size() < m_members.size())
-        return checkNext();
-    std::vector<SetSubmission::Member> undos = m_undos;
-    for (SetSubmission::Member &undo : undos)
-        undo.draft.justification = reason();
+    if (!m_isChecked)
+        return check();
     const auto finish = [this](const std::vector<AccessRequest> &created) {
         accept();
         Q_EMIT submitted(created);
     };
-    if (undos.size() != 1)
-        return submitSet(std::move(undos), finish);
+    if (m_undos.size() > 1)
+        return submitSet(draftOf(m_undos), finish);
     // A set needs at least two members, so a lone undo is an ordinary request.
+    const auto take = [this, finish](const client::ApiResult<AccessRequest> &response) {
+        if (response)
+            finish({*response});
+        else
+            fail(response.error());
+    };
+    const Undo &undo = m_undos.at(0);
     QObject *context = call().start();
-    sendUndo(m_session, undos.front(), key().text(), context,
-             call().ending<AccessRequest>(
-                 [this, finish](const client::ApiResult<AccessRequest> &response) {
-                     if (response)
-                         finish({*response});
-                     else
-                         fail(response.error());
-                 }));
+    m_session.requests().undo(m_members[undo.member].id,
+                              {.justification = reason(), .overwriteNewer = undo.overwriteNewer},
+                              key().text(), context,
+                              withoutOrder(call().ending<AccessRequest>(take)));
 }
 
 } // namespace sb::console

@@ -8,7 +8,7 @@
 namespace sb::console {
 
 /// True if the user can undo at least one member. The set must have finished, or its remaining
-/// members would be written after the undo.
+/// members would be written after the undo, and it must not have an open undo.
 [[nodiscard]] bool canUndoSet(const SetMembers &members);
 
 class UndoSetDialog final : public RequestForm
@@ -28,22 +28,31 @@ Q_SIGNALS:
 
 protected:
     void send() override;
+    void showMemberProblem(std::size_t index, const QString &text) override;
 
 private:
-    /// Asks the server, one member after the other, whether each can be undone.
-    void checkNext();
-    void takePreview(const client::ApiResult<api::UndoPreview> &response);
-    void skipMember(const QString &why);
+    struct Undo
+    {
+        /// The index in `m_members` and `m_lines`.
+        std::size_t member = 0;
+        /// From the preview that the user saw.
+        std::optional<bool> overwriteNewer = {};
+    };
+
+    [[nodiscard]] client::SetDraft draftOf(const std::vector<Undo> &undos) const;
+    /// Asks the server which members can be undone.
+    void check();
+    void takeCheck(std::size_t member, const client::MemberCheck &result);
     void showPlan();
 
     Session &m_session;
     SetMembers m_members;
-    /// One line for each member that has been checked.
     std::vector<CardLine> m_lines;
-    std::vector<SetSubmission::Member> m_undos;
+    std::vector<Undo> m_undos;
     /// The secrets whose undo has a warning.
     QStringList m_warned;
-    client::CallSlot m_preview{this};
+    bool m_isChecked = false;
+    client::CallSlot m_check{this};
     Card *m_card = new Card(this);
     Banner *m_effect;
 };

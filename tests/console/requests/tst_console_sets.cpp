@@ -1,9 +1,8 @@
-// A set is submitted with one form, shown as one row and decided with one confirmation.
+// A set is shown as one row and decided with one confirmation.
 #include "console/app/notifier.h"
 #include "console/forms/confirm_dialog.h"
 #include "console/requests/decide/decision_dialog.h"
 #include "console/requests/inbox/inbox_page.h"
-#include "console/requests/submit/change_several_dialog.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/detail_reader.h"
 #include "tests/console/support/painted_texts.h"
@@ -60,34 +59,6 @@ class TestConsoleSets : public QObject
     {
         return ConsoleFixture::child<QWidget>(inbox, u"outcome"_s)->property("tone").toString();
     }
-
-    static void chooseTogether(QWidget *dialog)
-    {
-        auto *together = ConsoleFixture::child<QCheckBox>(dialog, u"together"_s);
-        QTRY_VERIFY(together->isVisible());
-        together->click();
-    }
-
-    static console::SubmitRequestDialog *formFor(ConsoleFixture &fixture, InboxPage *inbox,
-                                                 const QStringList &refs, api::RequestType type)
-    {
-        inbox->submit();
-        auto *dialog = fixture.dialog<console::SubmitRequestDialog>();
-        dialog->startWith({.type = type,
-                           .justification = u"OPS-1"_s,
-                           .targetProviderType = u"vault"_s,
-                           .targetKeys = {u"PASSWORD"_s}});
-        for (const QString &ref : refs) {
-            test::typeInto(dialog, u"secret"_s, ref);
-            test::typeInto(dialog, u"cluster"_s, u"eu-1"_s);
-            test::clickOn(dialog, u"anotherSecret"_s);
-        }
-        if (type == api::RequestType::Patch)
-            dialog->keys().rowOf(u"PASSWORD"_s).hold(bytesOf("k8Qz3mVw"), u"pasted"_s);
-        return dialog;
-    }
-
-    static core::SecretBytes bytesOf(QByteArray text) { return core::SecretBytes::takeFrom(text); }
 
 private Q_SLOTS:
 
@@ -299,40 +270,6 @@ private Q_SLOTS:
                                     }));
     }
 
-    void cancelledSetCanBeResubmittedAsAWhole()
-    {
-        ConsoleFixture fixture;
-        SampleShop shop(fixture.broker);
-        const QStringList refs = shop.addSecrets(u"shop/prod/db-"_s, 2);
-        shop.vault.write(refs[1], {u"PASSWORD"_s, u"OLD"_s});
-        const QByteArray time =
-            QDateTime::currentDateTimeUtc().addDays(1).toString(Qt::ISODate).toUtf8();
-        const QByteArray later = R"({"not_before":")" + time + "\",";
-        const QString first =
-            shop.vault
-                .submitSet({{refs[0], later + R"("key_values":{"PASSWORD":"k8Qz3mVw"}})"},
-                            {refs[1], later + R"("key_values":{"OLD":{"remove":true}}})"}})
-                .first();
-        QCOMPARE(
-            fixture.broker.post(u"/api/v1/requests/%1/cancel"_s.arg(first), u"developer"_s).status,
-            200);
-        InboxPage *inbox = inboxOf(fixture, u"developer"_s);
-        awaitOffer(inbox, u"again"_s, u"Re&quest set again…"_s);
-        inbox->showView(InboxPage::View::All);
-        test::settle(fixture.session());
-        inbox->open(first);
-        press(inbox, u"again"_s, u"Re&quest set again…"_s);
-        auto *dialog = fixture.dialog<console::ChangeSeveralDialog>();
-        expectText(dialog, u"Not before"_s);
-        dialog->findChild<console::KeyValueEditor *>()
-            ->rowOf(u"PASSWORD"_s)
-            .hold(bytesOf("r7Tn2pXc"), u"pasted"_s);
-        confirm(dialog, u"Request 2 &changes"_s);
-        const QByteArray renewed = "access_requests WHERE set_size = 2 AND status = 'pending'";
-        QCOMPARE(fixture.broker.count(renewed + " AND not_before = '" + time + '\''), 2);
-        QCOMPARE(fixture.broker.count(renewed + " AND removed_keys::text LIKE '%OLD%'"), 1);
-    }
-
     void afterAPartialWriteOnlyTheRestIsRequestedAgain()
     {
         ConsoleFixture fixture;
@@ -353,41 +290,6 @@ private Q_SLOTS:
         awaitOffer(inbox, u"undoOnly"_s);
         inbox->open(ids[1]);
         awaitOffer(inbox, u"again"_s, u"Re&quest only this secret…"_s);
-    }
-
-    void invalidSetIsNotSilentlySplitIntoSeparateRequests()
-    {
-        ConsoleFixture fixture;
-        SampleShop shop(fixture.broker);
-        auto *dialog = formFor(fixture, inboxOf(fixture, u"developer"_s),
-                               shop.addSecrets(u"shop/prod/db-"_s, 2), api::RequestType::Patch);
-        chooseTogether(dialog);
-        dialog->keys().setAsked(
-            {{u"PASSWORD"_s, QJsonObject{{u"email"_s, u"carla@example.org"_s}}}});
-        press(dialog, u"send"_s);
-        QVERIFY2(dialog->problem().contains(u"can't be decided together"_s),
-                 qPrintable(dialog->problem()));
-        QCOMPARE(fixture.broker.count("access_requests"), 0);
-    }
-
-    void draftRemembersDecideTogetherOption()
-    {
-        ConsoleFixture fixture;
-        SampleShop shop(fixture.broker);
-        const QStringList refs = shop.addSecrets(u"shop/prod/db-"_s, 2);
-        InboxPage *inbox = inboxOf(fixture, u"developer"_s);
-        inbox->submit();
-        QPointer<QDialog> dialog = fixture.dialog<console::SubmitRequestDialog>();
-        for (const QString &ref : refs) {
-            test::typeInto(dialog, u"secret"_s, ref);
-            test::clickOn(dialog, u"anotherSecret"_s);
-        }
-        chooseTogether(dialog);
-        dialog->reject();
-        QTRY_VERIFY(!dialog);
-        inbox->submit();
-        dialog = fixture.dialog<console::SubmitRequestDialog>();
-        QVERIFY(ConsoleFixture::child<QCheckBox>(dialog, u"together"_s)->isChecked());
     }
 
     void endingAccessToSetReportsSecretsThatRemainAccessible()
@@ -463,87 +365,6 @@ private Q_SLOTS:
         expectText(dialog, u"Got a new concern"_s);
         QVERIFY(!tickOf(dialog, misspelled)->isChecked());
         QVERIFY(tickOf(dialog, first)->isChecked());
-    }
-
-    void requestFormCanSubmitSeveralSecretsAsOneSet_data()
-    {
-        QTest::addColumn<bool>("isChange");
-        QTest::newRow("changes") << true;
-        QTest::newRow("reads") << false;
-    }
-
-    void requestFormCanSubmitSeveralSecretsAsOneSet()
-    {
-        QFETCH(const bool, isChange);
-        ConsoleFixture fixture;
-        SampleShop shop(fixture.broker);
-        const QStringList refs = shop.addSecrets(u"shop/prod/db-"_s, 2);
-        auto *dialog = formFor(fixture, inboxOf(fixture, u"developer"_s), refs,
-                               isChange ? api::RequestType::Patch : api::RequestType::Read);
-        chooseTogether(dialog);
-        confirm(dialog, {});
-        QCOMPARE(fixture.broker.count("access_requests WHERE set_size = 2 AND status = 'pending'"),
-                 2);
-
-        fixture.session().signOut();
-        InboxPage *inbox = inboxOf(fixture, u"approver"_s);
-        QCOMPARE(test::rowsIn(inbox).size(), 1);
-        press(inbox, u"approve"_s, u"&Approve 2…"_s);
-        confirm(fixture.dialog<DecisionDialog>(), u"&Approve 2 requests"_s);
-        QCOMPARE(fixture.broker.count("access_requests WHERE status = 'approved'"), 2);
-    }
-
-    void failedSetSubmissionLeavesNoOpenRequests()
-    {
-        ConsoleFixture fixture;
-        SampleShop shop(fixture.broker);
-        const QStringList refs = shop.addSecrets(u"shop/prod/db-"_s, 2);
-        auto *dialog =
-            formFor(fixture, inboxOf(fixture, u"developer"_s),
-                    refs + QStringList{u"../up"_s, u"shop/staging/db"_s}, api::RequestType::Patch);
-        chooseTogether(dialog);
-        press(dialog, u"send"_s);
-        expectText(dialog, u"Nothing was submitted. ../up"_s);
-        QCOMPARE(fixture.broker.count("access_requests"), 0);
-
-        // Only the submission finds out that the environments differ.
-        ConsoleFixture::child<QToolButton>(dialog, u"remove-../up"_s)->click();
-        press(dialog, u"send"_s);
-        expectText(dialog, u"The set was withdrawn"_s);
-        QCOMPARE(fixture.broker.count("access_requests WHERE status <> 'cancelled'"), 0);
-
-        ConsoleFixture::child<QToolButton>(dialog, u"remove-shop/staging/db"_s)->click();
-        confirm(dialog, u"Request 2 &changes"_s);
-        QCOMPARE(fixture.broker.count("access_requests WHERE set_size = 2 AND status = 'pending'"),
-                 2);
-    }
-
-    void onlySecretsOfOneEnvironmentCanBeDecidedTogether()
-    {
-        ConsoleFixture fixture;
-        SampleShop shop(fixture.broker);
-        const QStringList refs =
-            shop.addSecrets(u"shop/prod/db-"_s, 2) + shop.addSecrets(u"shop/staging/db-"_s, 1);
-        fixture.signIn(u"developer"_s);
-        std::vector<console::SecretToChange> secrets;
-        for (const QString &ref : refs)
-            secrets.push_back({.name = ref,
-                               .draft = {{.targetProviderType = u"vault"_s,
-                                          .targetSecretRef = ref,
-                                          .targetKeys = {u"PASSWORD"_s},
-                                          .clusterName = u"eu-1"_s,
-                                          .environment = ref.section(u'/', 1, 1)},
-                                         fixture.broker.value("SELECT id FROM projects")}});
-        console::ChangeSeveralDialog dialog(fixture.session(), secrets, u"OPS-1"_s);
-        dialog.show();
-        for (console::KeyValueEditor *keys : dialog.findChildren<console::KeyValueEditor *>())
-            keys->rowOf(u"PASSWORD"_s).become(console::KeyRow::Kind::Random);
-        QVERIFY(!ConsoleFixture::child<QCheckBox>(&dialog, u"together"_s)->isVisible());
-        dialog.findChildren<QCheckBox *>(u"tick"_s).back()->click();
-        chooseTogether(&dialog);
-        expectText(&dialog, u"Nothing will be written until all 2 changes are approved."_s);
-        confirm(&dialog, u"Request 2 &changes"_s);
-        QCOMPARE(fixture.broker.count("access_requests WHERE set_size = 2"), 2);
     }
 };
 

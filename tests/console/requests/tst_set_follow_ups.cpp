@@ -10,7 +10,6 @@
 #include "tests/console/support/sample_sets.h"
 #include "tests/console/support/settle.h"
 
-#include <QDir>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -19,6 +18,7 @@ using console::InboxPage;
 using test::ConsoleFixture;
 using test::expectText;
 using test::SampleShop;
+using test::savePicture;
 
 class TestSetFollowUps : public QObject
 {
@@ -44,14 +44,6 @@ class TestSetFollowUps : public QObject
         dialog->findChild<QPlainTextEdit *>()->setPlainText(u"OPS-1"_s);
         press(dialog, u"send"_s);
         test::waitUntilClosed(open);
-    }
-
-    static void savePicture(QWidget *part, const QString &name)
-    {
-        if (const QString folder = qEnvironmentVariable("SB_TEST_PICTURES"); !folder.isEmpty()) {
-            test::settle();
-            QVERIFY(part->window()->grab().save(QDir(folder).filePath(name + u".png"_s)));
-        }
     }
 
     static QString toneOfOutcome(InboxPage *inbox)

@@ -2,7 +2,9 @@
 
 #include "console/widgets/text_block.h"
 #include "tests/console/support/console_fixture.h"
+#include "tests/console/support/settle.h"
 
+#include <QDir>
 #include <QJsonDocument>
 
 namespace sb::test {
@@ -96,6 +98,14 @@ void expectText(const QWidget *parent, const QString &text)
 {
     QVERIFY2(ConsoleFixture::waitFor([&] { return visibleTextOf(parent).contains(text); }),
              qPrintable(u"“%1” is not in:\n%2"_s.arg(text, visibleTextOf(parent))));
+}
+
+void savePicture(QWidget *part, const QString &name)
+{
+    if (const QString folder = qEnvironmentVariable("SB_TEST_PICTURES"); !folder.isEmpty()) {
+        settle();
+        QVERIFY(part->window()->grab().save(QDir(folder).filePath(name + u".png"_s)));
+    }
 }
 
 } // namespace sb::test

@@ -35,5 +35,7 @@ QPushButton *awaitOffer(QWidget *parent, const QString &name, const QString &tex
 [[nodiscard]] QString visibleTextOf(const QWidget *parent);
 /// Waits until `visibleTextOf` contains the text, and fails the test otherwise.
 void expectText(const QWidget *parent, const QString &text);
+/// Saves a screenshot of the widget's window in the folder `SB_TEST_PICTURES`, if that is set.
+void savePicture(QWidget *part, const QString &name);
 
 } // namespace sb::test
