@@ -6,10 +6,9 @@
 #include "console/style/time_text.h"
 #include "console/style/tr.h"
 #include "console/texts/key_text.h"
-#include "shared/api/alike_requests.h"
+#include "shared/api/decision.h"
 
 #include <algorithm>
-#include <map>
 #include <tuple>
 
 namespace sb::console {
@@ -89,11 +88,20 @@ void addTags(const AccessRequest &request, std::vector<Chip> &chips)
         addChip(chips, tr("Locked"), Tone::Neutral);
 }
 
-std::optional<ShownStatus> statusOfRow(const AccessRequest &first, bool isBatch)
+std::optional<ShownStatus> statusOfRow(const AccessRequest &first, bool isSet)
 {
-    if (isBatch && first.set && first.isPatch())
-        return first.isPending() && first.set->isFull() ? std::nullopt
-                                                        : std::optional(statusOfSet(*first.set));
+    if (isSet && first.set) {
+        ShownStatus status = statusOfSet(*first.set);
+        // If there are values to reveal, say so instead of “executed”.
+        if (!first.isPatch() && status.tone == Tone::Good)
+            return statusOf(first);
+        if (status.tone == Tone::Neutral)
+            return std::nullopt;
+        if (status.tone == Tone::Good &&
+            std::ranges::contains(summaryOf(first).tags, u"danger"_s, &api::RequestTag::level))
+            status.tone = Tone::Neutral;
+        return status;
+    }
     if (needsApproval(first))
         return std::nullopt;
     ShownStatus status = statusOf(first);
@@ -143,7 +151,7 @@ std::vector<Chip> chipsOfRow(const AccessRequest &first, const RequestBatch &bat
     const auto review = std::ranges::find(chips, u"emergency to review"_s, &Chip::text);
     if (isCrowded && review != chips.end())
         review->text = tr("needs review");
-    if (const auto status = statusOfRow(first, !batch.requests.empty())) {
+    if (const auto status = statusOfRow(first, !batch.requests.empty() && first.set)) {
         std::erase_if(
             chips, [&](const Chip &chip) { return chip.text == status->text && !isVital(chip); });
         chips.insert(chips.begin() + vital, {status->text, status->tone});
@@ -151,6 +159,22 @@ std::vector<Chip> chipsOfRow(const AccessRequest &first, const RequestBatch &bat
     if (first.isProduction())
         chips.insert(chips.begin() + (isCrowded ? vital : 0), {tr("Production"), Tone::Production});
     return chips;
+}
+
+/// Returns the progress of a pending row. Empty if its requests differ, or a set has none yet.
+QString votesOfRow(const AccessRequest &first, const RequestBatch &batch, bool isSpoken)
+{
+    if (first.set && !batch.requests.empty()) {
+        const int approved = first.set->size - first.set->needsApproval;
+        return first.set->counts.pending == first.set->size && approved > 0
+                   ? tr("%1 of %2 approved").arg(approved).arg(first.set->size)
+                   : QString();
+    }
+    const QString votes = voteCountText(first);
+    const auto differs = [&](const AccessRequest &each) { return voteCountText(each) != votes; };
+    if (!first.isPending() || std::ranges::any_of(batch.requests, differs))
+        return {};
+    return isSpoken ? tr("%1 approvals").arg(votes) : votes;
 }
 
 } // namespace
@@ -164,73 +188,57 @@ InboxModel::InboxModel(const NameOf &projectName, QObject *parent)
     connect(this, &InboxModel::modelAboutToBeReset, this, &InboxModel::dropBatches);
 }
 
-QSet<QString> InboxModel::formBatches(Grouping grouping, const QSet<QUuid> &apart)
+bool InboxModel::hasSets() const
+{
+    return m_foldsSets && std::ranges::any_of(rows(), [](const AccessRequest &request) {
+               return request.set.has_value();
+           });
+}
+
+int InboxModel::rowFor(const AccessRequest &request) const
+{
+    const int own = rowOf(core::toText(request.id));
+    if (own >= 0 || !m_foldsSets || !request.setId)
+        return own;
+    const auto found = std::ranges::find(rows(), request.setId, &AccessRequest::setId);
+    return found == rows().end() ? -1 : static_cast<int>(found - rows().begin());
+}
+
+QSet<QString> InboxModel::formBatches(const QSet<QUuid> &apart)
 {
     m_batches.clear();
-    QSet<QString> folded;
-    if (grouping != Grouping::None)
-        groupSets(grouping, apart, folded);
-    if (grouping == Grouping::ForVotes)
-        groupSimilar(apart, folded);
-    return folded;
-}
-
-void InboxModel::groupSets(Grouping grouping, const QSet<QUuid> &apart, QSet<QString> &folded)
-{
-    QHash<QUuid, Batch> sets;
+    QHash<QString, Batch> similar;
     for (int row = 0; row < rowCount(); ++row) {
         const AccessRequest &request = at(row);
-        // For voting, only group pending members. This leaves out emergency approvals, each of
-        // which needs its own review. In other views, only group changes, because the reads in a
-        // set have nothing in common except their vote.
-        const bool isGrouped =
-            grouping == Grouping::ForVotes ? request.isPending() : request.isPatch();
-        if (!request.set || !isInSet(request) || !isGrouped)
+        if (!request.summary || request.summary->similarityKey.isEmpty() || request.set)
             continue;
-        Batch &set = sets[request.set->id];
-        (apart.contains(request.id) ? set.apart : set.rows).push_back(row);
-    }
-    for (Batch &set : sets) {
-        std::vector<int> &rows = set.rows;
-        if (rows.empty())
-            continue;
-        std::ranges::sort(rows, {}, [this](int row) { return at(row).createdAt.micros; });
-        m_batches[rows.front()] = set;
-        for (std::size_t next = 1; next < rows.size(); ++next)
-            folded.insert(rowId(rows[next]));
-    }
-}
-
-void InboxModel::groupSimilar(const QSet<QUuid> &apart, QSet<QString> &folded)
-{
-    std::map<std::tuple<QUuid, std::optional<QUuid>, std::optional<QString>>, Batch> alike;
-    for (int row = 0; row < rowCount(); ++row) {
-        const AccessRequest &request = at(row);
-        if (!request.summary || request.setId || !api::whyNotTogether(request, request).isEmpty())
-            continue;
-        Batch &batch = alike[{request.requesterId, request.projectId, request.environment}];
+        Batch &batch = similar[request.summary->similarityKey];
         if (!request.summary->isRoutine)
             ++batch.different;
         else if (!apart.contains(request.id))
             batch.rows.push_back(row);
     }
-    for (auto &[key, all] : alike) {
+    QSet<QString> folded;
+    for (Batch &all : similar) {
         std::ranges::sort(all.rows, {}, [this](int row) { return at(row).createdAt.micros; });
-        for (std::size_t from = 0; from + 1 < all.rows.size(); from += api::maxAtOnce) {
+        for (std::size_t from = 0; from + 1 < all.rows.size(); from += api::maxDecidedTogether) {
             Batch &batch = m_batches[all.rows[from]];
             batch.different = all.different;
             batch.rows.push_back(all.rows[from]);
             for (std::size_t next = from + 1;
-                 next < all.rows.size() && next < from + api::maxAtOnce; ++next) {
+                 next < all.rows.size() && next < from + api::maxDecidedTogether; ++next) {
                 batch.rows.push_back(all.rows[next]);
                 folded.insert(rowId(all.rows[next]));
             }
         }
     }
+    return folded;
 }
 
 RequestBatch InboxModel::batchAt(int row) const
 {
+    if (isSet(row))
+        return {.requests = {at(row)}};
     const Batch batch = m_batches.value(row);
     RequestBatch found{.different = batch.different};
     found.requests.reserve(batch.rows.size());
@@ -258,35 +266,23 @@ ListRow InboxModel::describe(int row, bool isSpoken) const
     constexpr int maxShown = 400;
     const AccessRequest &first = at(row);
     const api::RequestSummary summary = summaryOf(first);
-    RequestBatch batch = batchAt(row);
-    // A set's row stands for the whole set, so its tags and votes also cover members with their own
-    // row.
-    for (const Batch set = m_batches.value(row); const int member : set.apart)
-        batch.requests.push_back(at(member));
-    const bool isBatch = !batch.requests.empty();
+    const RequestBatch batch = batchAt(row);
+    const bool isBatch = batch.requests.size() > 1;
     // Screen readers also get the email address, because some users can choose their own display
     // name.
     const QString person = oneLine(isSpoken ? requesterText(first) : requesterNameText(first));
     const QString reason = isBatch ? reasonsOf(batch.requests).join(u" · "_s) : first.justification;
     ListRow shown{
         .badge = {.person = requesterNameText(first)},
-        .title = isBatch ? placeOfBatch(first, m_projectName) : oneLine(summary.place),
+        .title = oneLine(isBatch ? environmentOf(first, m_projectName) : summary.place),
         .line = (isSpoken ? u"%1, %2"_s : u"%1 · %2"_s)
                     .arg(person, isBatch ? actionOfBatch(batch.requests) : oneLine(summary.action)),
         .note = oneLine(reason.left(maxShown))};
     shown.chips = chipsOfRow(first, batch);
-    const bool hasVotes =
-        first.isPending() && std::ranges::all_of(batch.requests, [&](const AccessRequest &request) {
-            return voteCountText(request) == voteCountText(first);
-        });
     const QString age =
         spanText(std::chrono::seconds(currentTime().seconds() - first.createdAt.seconds()));
     shown.aside = isSpoken ? tr("%1 old").arg(age) : age;
-    // Next to “change 2 secrets”, a bare “1 of 2” would seem to count secrets.
-    const QString votes = isSpoken || (isBatch && first.setId)
-                              ? tr("%1 approvals").arg(voteCountText(first))
-                              : voteCountText(first);
-    if (hasVotes)
+    if (const QString votes = votesOfRow(first, batch, isSpoken); !votes.isEmpty())
         shown.aside = (isSpoken ? u"%1, %2"_s : u"%1 · %2"_s).arg(votes, shown.aside);
     return shown;
 }

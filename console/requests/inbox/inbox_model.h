@@ -1,4 +1,4 @@
-// The inbox's requests, and how they appear as rows. A set or a batch of similar requests shares
+// The inbox's requests, and how they appear as rows. A set or a group of similar requests shares
 // one row.
 #pragma once
 
@@ -13,20 +13,27 @@ namespace sb::console {
 class InboxModel final : public RowTableModel<api::AccessRequest>
 {
 public:
-    /// Which requests share a row. `ForVotes` groups the pending members of a set, and also similar
-    /// requests.
-    enum class Grouping { None, SetsOfChanges, ForVotes };
-
     InboxModel(const NameOf &projectName, QObject *parent);
 
     /// Folds each group of similar requests into the row of the group's oldest request. The
     /// grouping lasts until the rows change. Requests in `apart` keep their own row. Returns the
     /// IDs of the rows that were folded away.
-    [[nodiscard]] QSet<QString> formBatches(Grouping grouping, const QSet<QUuid> &apart);
+    [[nodiscard]] QSet<QString> formBatches(const QSet<QUuid> &apart);
 
     void dropBatches() { m_batches.clear(); }
 
-    /// Returns the batch that this row represents, which is empty for an ordinary row.
+    /// Whether the server was asked for one entry per set.
+    void setFoldsSets(bool foldsSets) { m_foldsSets = foldsSets; }
+
+    /// True if the row stands for a whole set. Its request is then one of the members, but has the
+    /// summary of the set.
+    [[nodiscard]] bool isSet(int row) const { return m_foldsSets && at(row).set; }
+
+    [[nodiscard]] bool hasSets() const;
+    /// Returns the row of the request or of its set, or -1.
+    [[nodiscard]] int rowFor(const api::AccessRequest &request) const;
+    /// Returns the similar requests that this row represents, or the entry of its set. Empty for an
+    /// ordinary row.
     [[nodiscard]] RequestBatch batchAt(int row) const;
     /// Returns the row that represents this row's batch, or `row` itself if it isn't in one.
     [[nodiscard]] int firstOfBatch(int row) const;
@@ -44,17 +51,14 @@ private:
         /// Oldest first.
         std::vector<int> rows = {};
         int different = 0;
-        /// For a set: the members that currently have their own row.
-        std::vector<int> apart = {};
     };
 
-    void groupSets(Grouping grouping, const QSet<QUuid> &apart, QSet<QString> &folded);
-    void groupSimilar(const QSet<QUuid> &apart, QSet<QString> &folded);
     [[nodiscard]] ListRow describe(int row, bool isSpoken) const;
 
     NameOf m_projectName;
     /// Keyed by each batch's first row.
     QHash<int, Batch> m_batches;
+    bool m_foldsSets = false;
 };
 
 } // namespace sb::console

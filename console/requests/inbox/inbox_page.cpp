@@ -22,16 +22,6 @@ QString idOfView(InboxPage::View view)
     return QString::number(static_cast<int>(view));
 }
 
-/// Counts the decisions to be made. A pending set counts once, but each of its emergency
-/// reviews is a decision of its own.
-int countDecisions(const std::vector<api::AccessRequest> &requests)
-{
-    QSet<QUuid> decisions;
-    for (const api::AccessRequest &request : requests)
-        decisions.insert(request.isPending() ? request.setId.value_or(request.id) : request.id);
-    return static_cast<int>(decisions.size());
-}
-
 } // namespace
 
 PageInfo InboxPage::pageInfo()
@@ -72,7 +62,7 @@ void InboxPage::connectList()
     const TableView &list = panel().view();
     connect(&list, &TableView::currentSourceRowChanged, this, &InboxPage::rowChosen);
     connect(&panel().filter(), &TableFilterModel::rowsChanged, this, [this] {
-        const int row = m_model.rowOf(core::toText(m_detail->shownId()));
+        const int row = shownRow();
         if (m_detail->isHidden() && row >= 0)
             panel().view().selectSourceRow(row);
     });
@@ -92,6 +82,7 @@ void InboxPage::connectDetail()
 {
     connect(m_detail, &RequestDetail::noticeRaised, this, &Page::showNotice);
     connect(m_detail, &RequestDetail::otherWanted, this, &InboxPage::showRequest);
+    connect(m_detail, &RequestDetail::rendered, this, &InboxPage::followLink, Qt::QueuedConnection);
     connect(&m_names, &NameDirectory::changed, this, [this] {
         m_model.refreshTexts();
         m_detail->refreshNames();
@@ -124,7 +115,7 @@ void InboxPage::makeHeading()
     m_export->setObjectName(u"export"_s);
     m_export->setToolTip(tr("Save this list of requests as CSV or JSON lines"));
     headingBar().addWidget(m_export);
-    connect(m_export, &QPushButton::clicked, &panel(), &TablePanel::chooseExport);
+    connect(m_export, &QPushButton::clicked, this, &InboxPage::exportRows);
     if (!m_maySubmit)
         return;
     auto *add = new QPushButton(icon(u"add"_s), tr("New request…"), this);
@@ -147,7 +138,8 @@ void InboxPage::showTabs()
     add(View::Emergency, m_hasEmergencies, tr("Emergen&cy"),
         tr("Requests you can give emergency approval for"));
     add(View::Mine, m_maySubmit || m_mayApprove, tr("M&ine"), tr("Your own requests"));
-    add(View::Decided, m_mayApprove, tr("&Decided"), tr("Requests you have approved or rejected"));
+    add(View::Decided, m_mayApprove, tr("&Decided"),
+        tr("Requests you have approved, rejected or reviewed"));
     add(View::All, true, tr("All"), tr("All requests you can see, with filters"));
     heading().setTabs(tabs, idOfView(m_view));
 }
@@ -165,6 +157,9 @@ void InboxPage::startView(View view)
     m_selected.clear();
     m_apart.clear();
     m_openedMember = QUuid();
+    m_listsMembers = false;
+    m_isExportDue = false;
+    m_foldsSets = true;
     m_detail->clear();
     m_detail->hide();
     m_model.clear();
@@ -202,9 +197,10 @@ void InboxPage::showSent(const api::AccessRequest &request)
     if (m_view != View::All)
         showView(View::Mine);
     m_detail->show();
+    m_openedMember = QUuid();
     m_detail->setRequest(request);
     // The row may not be in the list yet, in which case it's selected when it arrives.
-    panel().view().selectSourceRow(m_model.rowOf(core::toText(request.id)));
+    panel().view().selectSourceRow(m_model.rowFor(request));
     split().openDetail();
     takeFocus();
 }
@@ -226,26 +222,35 @@ void InboxPage::activateRow()
 
 void InboxPage::addBatchActions(QMenu &menu)
 {
-    if (!m_apart.isEmpty())
-        menu.addAction(tr("Group similar requests\tLeft"), this, &InboxPage::foldAgain);
+    if (!m_apart.isEmpty() || m_listsMembers)
+        menu.addAction(tr("Group sets and similar requests\tLeft"), this, &InboxPage::foldAgain);
+}
+
+int InboxPage::shownRow() const
+{
+    const int row = m_model.rowFor(m_detail->request());
+    return row >= 0 && m_model.isSet(row) && m_detail->shownId() == m_openedMember ? -1 : row;
 }
 
 void InboxPage::formBatches()
 {
     TableView &list = panel().view();
-    const int selected = m_model.rowOf(core::toText(m_detail->shownId()));
+    const int selected = shownRow();
     // Sorting and grouping more rows than this would freeze the window. Longer lists keep the
     // server's newest-first order, like the other views.
     constexpr int mostSorted = 5000;
     const bool isSorted = isQueue() && m_model.rowCount() <= mostSorted;
     panel().filter().sort(isSorted ? 0 : -1);
-    // Searches and exports need each request in its own row.
-    auto grouping = InboxModel::Grouping::None;
-    if (view() != View::All && !panel().filter().isFiltering() && m_model.rowCount() <= mostSorted)
-        grouping = view() == View::Waiting ? InboxModel::Grouping::ForVotes
-                                           : InboxModel::Grouping::SetsOfChanges;
+    // A search must find each request, so it needs the members of any sets.
+    const bool isSearch = panel().filter().isFiltering();
+    const bool foldsSets = !m_listsMembers && (!isSearch || (m_foldsSets && !m_model.hasSets()));
+    if (std::exchange(m_foldsSets, foldsSets) != foldsSets)
+        QMetaObject::invokeMethod(
+            this, [this] { reload(); }, Qt::QueuedConnection);
     m_model.dropBatches();
-    panel().filter().setFolded(m_model.formBatches(grouping, m_apart + QSet{m_openedMember}));
+    panel().filter().setFolded(view() == View::Waiting && isSorted && !isSearch
+                                   ? m_model.formBatches(m_apart)
+                                   : QSet<QString>());
     list.viewport()->update();
     if (selected < 0)
         return;
@@ -256,6 +261,7 @@ void InboxPage::formBatches()
 
 void InboxPage::showEach()
 {
+    m_listsMembers = m_listsMembers || m_detail->isSet();
     for (const api::AccessRequest &request : m_detail->batch().requests)
         m_apart.insert(request.id);
     formBatches();
@@ -266,6 +272,17 @@ void InboxPage::foldAgain()
 {
     m_apart.clear();
     m_openedMember = QUuid();
+    m_listsMembers = false;
+    formBatches();
+}
+
+void InboxPage::exportRows()
+{
+    // An export has one line for each request.
+    m_isExportDue = m_model.hasSets();
+    if (!m_isExportDue)
+        return panel().chooseExport();
+    m_listsMembers = true;
     formBatches();
 }
 
@@ -278,31 +295,53 @@ void InboxPage::open(const QString &argument)
         return showView(View::Waiting);
     }
     const auto id = core::uuidFromText(argument);
-    if (!id || m_model.rowOf(core::toText(*id)) < 0) {
-        clearFilters();
-        m_filters->set(argument);
-        startView(View::All);
-    }
     if (!id)
+        return showAll(argument);
+    // We only learn whether the request belongs to a listed set once it has loaded.
+    if (m_model.rowOf(core::toText(*id)) < 0 && !m_model.hasSets())
+        showAll({});
+    showLinked(*id);
+}
+
+void InboxPage::showAll(const QString &filters)
+{
+    clearFilters();
+    m_filters->set(filters);
+    startView(View::All);
+}
+
+void InboxPage::showLinked(const QUuid &id)
+{
+    showRequest(id);
+    m_openedMember = QUuid();
+    m_linked = id;
+    if (shownRow() >= 0)
+        followLink();
+}
+
+void InboxPage::followLink()
+{
+    const QUuid id = m_linked;
+    if (id.isNull() || m_detail->shownId() != id || (shownRow() < 0 && !m_detail->hasArrived()))
         return;
-    // A link to a member of a set leads to the row of the whole set.
-    const int row = m_model.rowOf(core::toText(*id));
-    const int first = row < 0 ? row : m_model.firstOfBatch(row);
-    if (row < 0 || !m_model.at(row).setId || m_model.batchAt(first).requests.empty())
-        return showRequest(*id);
-    panel().view().selectSourceRow(first);
-    rowChosen(first);
-    split().openDetail();
+    m_linked = QUuid();
+    if (const int row = shownRow(); row >= 0) {
+        panel().view().selectSourceRow(row);
+        rowChosen(row);
+    } else if (view() != View::All) {
+        showAll({});
+        showLinked(id);
+    }
 }
 
 void InboxPage::showRequest(const QUuid &id)
 {
-    const int row = m_model.rowOf(core::toText(id));
-    if (row >= 0 && isInSet(m_model.at(row)))
-        m_openedMember = id;
-    else
-        m_apart.insert(id);
+    m_apart.insert(id);
     formBatches();
+    m_openedMember = id;
+    int row = m_model.rowOf(core::toText(id));
+    if (row >= 0 && m_model.isSet(row))
+        row = -1;
     if (row >= 0 && !panel().filter().mapFromSource(m_model.index(row, 0)).isValid())
         clearFilters();
     if (row < 0) {
@@ -318,29 +357,22 @@ void InboxPage::showRequest(const QUuid &id)
 
 void InboxPage::rowChosen(int row)
 {
-    // Fold an opened member back into its set's row once the selection has settled elsewhere.
-    if (!m_openedMember.isNull())
-        QTimer::singleShot(0, this, [this] {
-            if (!m_openedMember.isNull() && m_detail->shownId() != m_openedMember) {
-                m_openedMember = QUuid();
-                formBatches();
-            }
-        });
     // Keep showing a request that has left the list, but hide one that a filter excludes. The check
     // is deferred, because a row that is being removed is still in the model.
     if (row < 0)
         return QTimer::singleShot(0, this, [this] {
-            if (panel().view().currentSourceRow() < 0 &&
-                m_model.rowOf(core::toText(m_detail->shownId())) >= 0)
+            if (panel().view().currentSourceRow() < 0 && shownRow() >= 0 &&
+                m_linked != m_detail->shownId())
                 m_detail->hide();
         });
+    m_openedMember = QUuid();
     m_detail->show();
     m_detail->setRequest(m_model.at(row), m_model.batchAt(row));
 }
 
 client::RequestFilter InboxPage::waiting() const
 {
-    return {.mayDecide = true, .withReviews = true};
+    return {.mayDecide = true, .withReviews = true, .withSummary = true, .foldsSets = true};
 }
 
 client::RequestFilter InboxPage::filter() const
@@ -375,7 +407,7 @@ void InboxPage::followChange(const ReceivedEvents &events)
     bool isStale = m_waitingList.noteEvents(events);
     // While a call is running, we don't know which rows it will return, so treat any event that
     // could change a list as relevant.
-    if (!isStale && view() != View::Waiting)
+    if (!isStale && !usesWaitingList())
         isStale = isQueue() && !isFetching() ? mayChangeQueue(events, m_model.rows())
                                              : mayChangeList(events);
     if (isStale)
@@ -409,11 +441,17 @@ void InboxPage::fetch(const client::PageRequest &page)
     };
     client::RequestFilter wanted = filter();
     wanted.withSummary = true;
+    wanted.foldsSets = m_foldsSets;
     QObject *context = callContext();
-    const auto done = receiving(m_model, waitsForUser);
+    const auto done = [this, foldsSets = m_foldsSets, take = receiving(m_model, waitsForUser)](
+                          client::ApiResult<WaitingList::Rows> response) {
+        if (response)
+            m_model.setFoldsSets(foldsSets);
+        take(std::move(response));
+    };
     if (page.cursor.isEmpty() && !m_isFollowingEvents)
         m_waitingList.invalidate();
-    if (view() == View::Waiting)
+    if (usesWaitingList())
         m_waitingList.fetch(wanted, page, context, done);
     else
         session().requests().list(wanted, page, context, done);
@@ -435,7 +473,8 @@ void InboxPage::received()
         !chosen.isNull())
         m_actions.settle();
     const QUuid shown = m_detail->shownId();
-    const bool isGone = core::toText(shown) == m_selected && m_model.rowOf(m_selected) < 0;
+    const bool isGone =
+        core::toText(shown) == m_selected && m_model.rowFor(m_detail->request()) < 0;
     // Only advance after the user's own vote. Otherwise, the next key press could decide a request
     // that they didn't choose.
     if (std::exchange(m_hasVoted, false) && isGone && !m_actions.isDeciding() && !selectNext()) {
@@ -452,11 +491,13 @@ void InboxPage::received()
     keepSelection();
     checkForEmergencies();
     countWaiting();
+    if (!m_model.hasSets() && std::exchange(m_isExportDue, false) && isVisible())
+        panel().chooseExport();
 }
 
 void InboxPage::keepSelection()
 {
-    const int row = m_model.rowOf(core::toText(m_detail->shownId()));
+    const int row = shownRow();
     // Don't update the detail pane while another page is shown. Opening this page refreshes it.
     if (row >= 0) {
         panel().view().selectSourceRow(row);
@@ -499,15 +540,15 @@ void InboxPage::countWaiting()
     m_counting.cancel();
     if (!m_mayApprove)
         return;
-    if (view() == View::Waiting)
-        return show(countDecisions(m_model.rows()));
+    if (usesWaitingList())
+        return show(m_model.rowCount());
     QObject *context = m_counting.start();
     m_waitingList.fetch(waiting(), {.limit = largestPage}, context,
                         m_counting.ending<WaitingList::Rows>([show](const auto &response) {
                             // Ignore errors: the list's own call reports them, and the next refresh
                             // counts again.
                             if (response)
-                                show(countDecisions(response->items));
+                                show(static_cast<int>(response->items.size()));
                         }));
 }
 

@@ -31,7 +31,7 @@ public:
     void followChange(const ReceivedEvents &events) override;
     [[nodiscard]] bool needsPolling() const override;
 
-    /// Shows the request with this ID in its own row. `new` opens the request form, `waiting` opens
+    /// Shows the request with this ID, or its set. `new` opens the request form, `waiting` opens
     /// that tab, and filters such as `status=failed&days=7` open the “All” tab.
     void open(const QString &argument) override;
     void submit();
@@ -65,6 +65,11 @@ private:
     /// True if requests leave the view when they are decided.
     [[nodiscard]] bool isQueue() const { return view() <= View::Emergency; }
 
+    /// True if the rows come from `m_waitingList`.
+    [[nodiscard]] bool usesWaitingList() const { return view() == View::Waiting && m_foldsSets; }
+
+    /// Returns the row for what the detail pane shows, or -1.
+    [[nodiscard]] int shownRow() const;
     [[nodiscard]] client::RequestFilter waiting() const;
     [[nodiscard]] client::RequestFilter filter() const;
     void connectList();
@@ -78,12 +83,18 @@ private:
     void followView();
     void addBatchActions(QMenu &menu);
     void formBatches();
-    /// Gives each request of the selected batch a row of its own.
+    /// Gives each request of the selected group or set a row of its own.
     void showEach();
     void foldAgain();
     void noteSelection();
     /// Shows the request with that id, even if the list does not contain it.
     void showRequest(const QUuid &id);
+    /// Like `showRequest`, but shows the request's set instead if that has a row.
+    void showLinked(const QUuid &id);
+    /// Selects the row for a link once its request has loaded, in the “All” tab if necessary.
+    void followLink();
+    void showAll(const QString &filters);
+    void exportRows();
     void showSent(const api::AccessRequest &request);
     void rowChosen(int row);
     /// After the list has loaded, reselects the request that the detail pane shows.
@@ -114,8 +125,16 @@ private:
     bool m_hasEmergencies = false;
     /// Requests that the user has taken out of their batch.
     QSet<QUuid> m_apart;
-    /// The member of a set that has its own row only while it is shown.
+    /// The request that is shown on its own, even if its set has a row.
     QUuid m_openedMember;
+    /// The target of a link, until it has loaded.
+    QUuid m_linked;
+    /// Whether to ask the server for one entry per set.
+    bool m_foldsSets = true;
+    /// The user wants a row for each member of a set.
+    bool m_listsMembers = false;
+    /// An export is waiting for those rows.
+    bool m_isExportDue = false;
     /// The most recently selected request, and its display position.
     QString m_selected;
     int m_selectedRow = 0;

@@ -102,6 +102,9 @@ void RequestDetail::makeSections()
                });
     addRelated(u"itsUndo"_s, tr("Show undo request"), tr("Open the request that undid this change"),
                [this] { return m_request.undo.value_or(api::Undo()).requestId; });
+    addRelated(u"openUndo"_s, tr("Show pending undo"),
+               tr("Open the request that will undo changes in this set"),
+               [this] { return m_request.set.value_or(api::RequestSet()).openUndoId; });
     addRelated(u"firstRequest"_s, tr("Show first request"),
                tr("Show the original request. Its approval also covers this request"),
                [this] { return m_request.accessRequestId; });
@@ -250,19 +253,45 @@ void RequestDetail::fetchMembers()
     m_areMembersDue = m_membersCall.isRunning();
     if (m_areMembersDue || !m_request.setId)
         return;
-    fetchSetMembers(m_session, *m_request.setId, m_membersCall,
-                    [this](client::ApiResult<SetMembers> response) {
-                        m_membersProblem = response ? QString() : problemText(response.error());
-                        if (response)
-                            m_members = std::move(*response);
-                        if (!m_members.empty())
-                            m_request.set = m_members.front().set;
-                        render();
-                        if (std::ranges::any_of(m_members, awaitsKeys))
-                            m_keysPause.start(keysPause);
-                        if (m_areMembersDue)
-                            fetchMembers();
-                    });
+    if (!isInSet(m_request) || m_request.set.value().counts.pending == 0)
+        return fetchSetMembers(m_session, *m_request.setId, m_membersCall, [this](auto response) {
+            m_setEffect.clear();
+            takeMembers(std::move(response));
+        });
+    // The preview of an approval has the members too, and puts those with a concern first.
+    m_session.requests().previewDecision(
+        {.requestIds = {core::toText(m_request.id)}}, m_membersCall,
+        [this](client::ApiResult<api::DecisionPreview> response) {
+            if (!response)
+                return takeMembers(client::apiFailure(response));
+            const bool mayApprove =
+                std::ranges::any_of(response->items, &api::DecisionItem::isDecidable);
+            m_setEffect =
+                mayApprove ? oneLine(api::withLocalTimes(response->effectText)) : QString();
+            SetMembers members;
+            for (api::DecisionItem &item : response->items) {
+                if (isInSet(item.request))
+                    members.push_back(std::move(item.request));
+            }
+            takeMembers(std::move(members));
+        });
+}
+
+void RequestDetail::takeMembers(client::ApiResult<SetMembers> response)
+{
+    m_membersProblem = response ? QString() : problemText(response.error());
+    if (response)
+        m_members = std::move(*response);
+    // A set can be listed under a request that a correction has replaced.
+    if (!m_members.empty() && isSet() && !isInSet(m_request))
+        m_request = m_members.front();
+    if (!m_members.empty())
+        m_request.set = m_members.front().set;
+    render();
+    if (std::ranges::any_of(m_members, awaitsKeys))
+        m_keysPause.start(keysPause);
+    if (m_areMembersDue)
+        fetchMembers();
 }
 
 void RequestDetail::showLoadError(const client::ApiError &error)
@@ -297,7 +326,7 @@ void RequestDetail::take(const api::AccessRequest &request)
     const QString before = outcome();
     m_problem.clear();
     m_request = request;
-    if (request.setId ? !isInSet(request) : !request.mayDecide)
+    if (!request.setId && !request.mayDecide)
         m_batch = {};
     fetchMembers();
     render();
@@ -321,6 +350,7 @@ void RequestDetail::clear()
     m_membersCall.cancel();
     m_members.clear();
     m_membersProblem.clear();
+    m_setEffect.clear();
     m_setCard->setUnfolded(false);
     m_request = {};
     m_row = {};
@@ -356,8 +386,8 @@ void RequestDetail::renderOutcome()
 {
     const bool isShown = hasArrived();
     const bool isOwn = isShown && m_request.requesterId == m_session.user().id;
-    const bool hadValues =
-        isOwn && !m_request.isPatch() && m_request.status == api::RequestStatus::Executed;
+    const bool hadValues = isOwn && !isSet() && !m_request.isPatch() &&
+                           m_request.status == api::RequestStatus::Executed;
     std::optional<ReadValues> values = hadValues ? readValuesIn(m_events) : std::nullopt;
     if (values && m_request.accessEndsAt)
         values->end = std::min(values->end, *m_request.accessEndsAt);
@@ -367,7 +397,7 @@ void RequestDetail::renderOutcome()
                                 !api::hasRunningAccess(m_request, currentTime());
     const bool isRevealable = hadValues && !hasAccessEnded &&
                               (!values || (values->waiting > 0 && values->end > currentTime()));
-    m_sequel.revealsAgain = !isRevealable && isFinished(m_request) &&
+    m_sequel.revealsAgain = !isRevealable && !isSet() && isFinished(m_request) &&
                             m_request.mayRevealAgain.value_or(false) &&
                             api::hasRunningAccess(m_request, currentTime());
     m_sequel.reveals = isRevealable || m_sequel.revealsAgain;
@@ -378,8 +408,10 @@ void RequestDetail::renderOutcome()
     api::AccessRequest adjusted = m_request;
     // Replace the server's text, because only the events show why no values are left.
     if (values && !isRevealable && !api::createsDatabaseUser(m_request))
-        adjusted.progressText = values->waiting == 0
-                                    ? tr("All values have been revealed.")
+        adjusted.progressText = values->waiting == 0 ? tr("All values have been revealed.")
+                                : hasAccessEnded
+                                    ? tr("Access has ended, so the remaining values can no longer "
+                                         "be revealed. Request them again if you still need them.")
                                     : tr("The time limit for revealing these values has passed. "
                                          "Request them again if you still need them.");
     QString outcome = isShown ? outcomeText(adjusted) : QString();
@@ -393,8 +425,8 @@ void RequestDetail::renderOutcome()
 
 void RequestDetail::showOutcome(const QString &own)
 {
-    const bool isOfSet = m_request.set && isInSetOfChanges(m_request);
-    if (isOfSet ? m_request.isPending() : own.isEmpty() || isSet())
+    const bool isOfSet = m_request.set && (isSet() || isInSetOfChanges(m_request));
+    if (isOfSet ? m_request.set->counts.pending > 0 : own.isEmpty())
         return m_outcome->hide();
     if (isOfSet) {
         const QStringList failures = failureLines(m_members);
@@ -405,7 +437,8 @@ void RequestDetail::showOutcome(const QString &own)
         for (const QString &line :
              failures + (isSet() ? emergencyLines(m_members) : QStringList()) + followUps)
             text.add(u'\n' + line);
-        if (!isSet())
+        // The set's progress already says who rejected it and why.
+        if (!isSet() && m_request.status != api::RequestStatus::Rejected)
             text.add(u'\n' + tr("This request: %1").arg(own));
         Tone tone = failures.isEmpty() ? statusOfSet(*m_request.set).tone : Tone::Bad;
         if (tone != Tone::Bad && !followUps.isEmpty())
@@ -431,7 +464,8 @@ void RequestDetail::renderMembers()
     if (isShown)
         m_setCard->setLines(linesOfMembers(m_members, isSet() ? QUuid() : m_request.id, open),
                             {lineOfHiddenMembers(m_members),
-                             isSet() ? lineOfSetHint(m_members) : CardLine(), problem});
+                             isSet() ? lineOfSetHint(m_members, m_session.user().id) : CardLine(),
+                             problem});
     else
         m_setCard->hide();
     m_setTitle->setVisible(!m_setCard->isHidden() && !isSet());
@@ -442,7 +476,8 @@ void RequestDetail::renderView()
     const bool isSingle = hasArrived() && !isBatch();
     const bool showsDetails = isSingle && m_details->isChecked();
     if (isSet()) {
-        showHeadlineOfBatch(headline(), {.requests = {m_request}}, m_projectName);
+        showHeadlineOfSet(headline(), m_batch.requests.front(),
+                          m_request.set.value_or(api::RequestSet()));
         m_view->showSet(m_members.empty() ? SetMembers{m_request} : m_members);
     } else if (isBatch()) {
         showHeadlineOfBatch(headline(), m_batch, m_projectName);
@@ -461,7 +496,8 @@ void RequestDetail::renderView()
     m_view->setVisible(hasArrived() && !showsDetails);
     m_thread->setVisible(isSingle && !showsDetails);
     for (const auto &[link, other] : m_related)
-        link->setVisible(isSingle && !showsDetails && other());
+        link->setVisible(
+            (isSet() ? link->objectName() == "openUndo"_L1 : isSingle && !showsDetails) && other());
     if (isSingle && !m_threadProblem.isEmpty())
         m_threadNote->showMessage(Tone::Bad,
                                   tr("Could not load the history. %1").arg(m_threadProblem));
@@ -476,7 +512,7 @@ void RequestDetail::renderNext()
 {
     QString next;
     if (m_request.set && isInSet(m_request) && m_request.set->counts.pending > 0)
-        next = nextStepOfSet(*m_request.set, m_members);
+        next = m_setEffect.isEmpty() ? progressOfSet(*m_request.set) : m_setEffect;
     else if (isBatch() && !isSet())
         next = effectOfVotes(m_batch.requests);
     else if (hasArrived() && m_request.isPending() && m_request.mayDecide)

@@ -107,6 +107,7 @@ private:
     void fetch();
     void fetchTimeline();
     void fetchMembers();
+    void takeMembers(client::ApiResult<SetMembers> response);
     void showLoadError(const client::ApiError &error);
 
     Session &m_session;
@@ -117,6 +118,8 @@ private:
     RequestBatch m_batch;
     SetMembers m_members;
     QString m_membersProblem;
+    /// What the user's approval of the set would do. Empty if they can't approve any member.
+    QString m_setEffect;
     client::CallSlot m_membersCall{this};
     /// The set changed while its members were being fetched, so they must be fetched again.
     bool m_areMembersDue = false;

@@ -111,7 +111,12 @@ void WaitingList::reloadSecrets(const Fetch &job, QStringList secretIds)
         return fillPage(job);
     const QString id = secretIds.takeLast();
     callServer(job, id, {.limit = maxRowsPerCall}, [this, job, id, secretIds](Rows page) {
-        if (!page.nextCursor.isEmpty())
+        // A set's entry may be listed under any of its secrets, so it can't be replaced by secret.
+        const auto isItsSet = [&](const api::AccessRequest &row) {
+            return row.setId && row.secretId == QUuid(id);
+        };
+        if (!page.nextCursor.isEmpty() || std::ranges::any_of(m_rows, isItsSet) ||
+            std::ranges::any_of(page.items, [](const auto &row) { return row.setId.has_value(); }))
             return reloadAll(job);
         replaceRows(QUuid(id), std::move(page.items));
         reloadSecrets(job, secretIds);

@@ -305,8 +305,6 @@ QString approverText(const api::Approval &vote)
 
 QString actionOfBatch(const std::vector<AccessRequest> &requests)
 {
-    if (const auto &set = requests.front().set)
-        return oneLine(set->action);
     QSet<QString> places;
     for (const AccessRequest &request : requests)
         places.insert(summaryOf(request).place);
@@ -325,13 +323,6 @@ QString environmentOf(const AccessRequest &request, const NameOf &projectName)
         return environment;
     return u"%1/%2"_s.arg(project == core::toText(*request.projectId) ? u"…"_s : project,
                           environment);
-}
-
-QString placeOfBatch(const AccessRequest &first, const NameOf &projectName)
-{
-    return oneLine(first.environment.value_or(QString()).isEmpty()
-                       ? storeText(first)
-                       : environmentOf(first, projectName));
 }
 
 QStringList reasonsOf(const std::vector<AccessRequest> &requests)

@@ -7,7 +7,8 @@
 
 namespace sb::console {
 
-/// Requests that share a row of the inbox, oldest first: similar ones, or members of one set.
+/// Requests that share a row of the inbox, oldest first. For a set, there is only
+/// its entry in the list, whose summary describes the whole set.
 struct RequestBatch
 {
     std::vector<api::AccessRequest> requests = {};
@@ -84,8 +85,6 @@ struct ShownStatus
 [[nodiscard]] QString actionOfBatch(const std::vector<api::AccessRequest> &requests);
 /// Returns e.g. `shop/staging`.
 [[nodiscard]] QString environmentOf(const api::AccessRequest &request, const NameOf &projectName);
-/// Like environmentOf(), but names the store for a set that has no environment.
-[[nodiscard]] QString placeOfBatch(const api::AccessRequest &first, const NameOf &projectName);
 /// Returns the requests' distinct reasons.
 [[nodiscard]] QStringList reasonsOf(const std::vector<api::AccessRequest> &requests);
 /// Lists the first few paths, followed by a count of the rest.

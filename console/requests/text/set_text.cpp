@@ -1,13 +1,10 @@
 #include "console/requests/text/set_text.h"
 
-#include "console/requests/text/decision_text.h"
 #include "console/style/text_style.h"
 #include "console/style/tr.h"
-#include "shared/api/alike_requests.h"
 #include "shared/api/request_text.h"
 
 #include <algorithm>
-#include <ranges>
 
 namespace sb::console {
 
@@ -32,26 +29,11 @@ bool isPartOfUnwrittenSet(const AccessRequest &request)
 
 ShownStatus statusOfSet(const api::RequestSet &set)
 {
-    const auto shown = [](RequestStatus status) {
-        return ShownStatus{.text = labelOfRequestStatus(status),
-                           .icon = iconOfRequestStatus(status),
-                           .tone = toneOfRequestStatus(status)};
-    };
-    const api::SetCounts &counts = set.counts;
-    if (set.hasSucceeded())
-        return shown(RequestStatus::Executed);
-    if (counts.failed + counts.unknown > 0 || (counts.executed > 0 && counts.open() == 0))
-        return {.text = tr("%1 of %2 written").arg(counts.executed).arg(set.size),
-                .icon = u"error"_s,
-                .tone = Tone::Bad};
-    if (counts.pending > 0 && !set.isFull())
-        return {.text = tr("%1 of %2 submitted").arg(counts.total()).arg(set.size),
-                .icon = u"clock"_s};
-    if (counts.open() > 0)
-        return shown(counts.pending > 0 ? RequestStatus::Pending : RequestStatus::Approved);
-    if (counts.rejected > 0)
-        return shown(RequestStatus::Rejected);
-    return shown(counts.expired > 0 ? RequestStatus::Expired : RequestStatus::Cancelled);
+    if (!set.statusText.isEmpty())
+        return {.text = oneLine(set.statusText), .icon = u"error"_s, .tone = Tone::Bad};
+    return {.text = labelOfRequestStatus(set.status),
+            .icon = iconOfRequestStatus(set.status),
+            .tone = toneOfRequestStatus(set.status)};
 }
 
 QString progressOfSet(const api::RequestSet &set)
@@ -61,19 +43,26 @@ QString progressOfSet(const api::RequestSet &set)
 
 QStringList failureLines(const SetMembers &members)
 {
-    QStringList lines;
+    QStringList failures;
+    QHash<QString, QStringList> secrets;
     for (const AccessRequest &member : members) {
         QString failure = member.rolloutFailure;
         if (isOutcomeUnknown(member))
             failure = tr("May or may not have been changed. Check the secret store.");
         else if (member.status == RequestStatus::Failed)
             failure = member.failureReason.isEmpty() ? tr("Failed.") : member.failureReason;
-        else if (!member.rejectReason.isEmpty())
+        // The set's own progress says why a set of changes was rejected.
+        else if (!member.isPatch() && !member.rejectReason.isEmpty())
             failure = tr("Rejected: “%1”").arg(member.rejectReason);
-        if (!failure.isEmpty())
-            lines.append(u"%1: %2"_s.arg(oneLine(member.shownName()), oneLine(failure)));
+        if (failure.isEmpty())
+            continue;
+        if (!secrets.contains(failure))
+            failures.append(failure);
+        secrets[failure].append(member.shownName());
     }
-    return lines;
+    for (QString &failure : failures)
+        failure = u"%1: %2"_s.arg(someSecretsText(secrets.value(failure)), oneLine(failure));
+    return failures;
 }
 
 QStringList followUpLines(const SetMembers &members)
@@ -91,6 +80,8 @@ QStringList followUpLines(const SetMembers &members)
         lines.append(tr("Emergency review still open: %1").arg(someSecretsText(toReview)));
     if (!undone.isEmpty())
         lines.append(tr("Undone since then: %1").arg(someSecretsText(undone)));
+    if (!members.empty() && members.front().set.value_or(api::RequestSet()).openUndoId)
+        lines.append(tr("An undo has been requested, but hasn't been written yet."));
     return lines;
 }
 
@@ -105,48 +96,9 @@ QStringList emergencyLines(const SetMembers &members)
     return lines;
 }
 
-SetMembers decidableIn(const SetMembers &members)
-{
-    const auto isDecidable = [](const AccessRequest &member) {
-        return member.isPending() && member.mayDecide;
-    };
-    return members | std::views::filter(isDecidable) | std::ranges::to<std::vector>();
-}
-
 bool needsApproval(const AccessRequest &member)
 {
     return member.isPending() && !member.waitsForSet.value_or(false);
-}
-
-QString effectOfSetVotes(const api::RequestSet &set, const SetMembers &selected, int listed,
-                         int decidable)
-{
-    const int count = static_cast<int>(selected.size());
-    const int last = static_cast<int>(std::ranges::count_if(selected, isLastApproval));
-    QStringList sentences{oneLine(api::withLocalTimes(set.approvalEffect))};
-    const auto add = [&sentences](int number, const QString &one, const QString &many) {
-        if (number > 0)
-            sentences.append(counted(number, one, many));
-    };
-    if (last > 0 && last == set.needsApproval)
-        sentences.append(tr("Yours is the last approval that this set needs."));
-    add(count - last, tr("secret will need more approvals after yours."),
-        tr("secrets will need more approvals after yours."));
-    add(listed - count, tr("is not selected and will not get your vote."),
-        tr("are not selected and will not get your vote."));
-    add(decidable - listed,
-        tr("more is now waiting for your vote. Reopen this dialog to review it."),
-        tr("more are now waiting for your vote. Reopen this dialog to review them."));
-    sentences.append(api::otherApproversText(set, decidable));
-    sentences.removeAll(QString());
-    return sentences.join(u' ');
-}
-
-QString nextStepOfSet(const api::RequestSet &set, const SetMembers &members)
-{
-    const SetMembers decidable = decidableIn(members);
-    const int count = static_cast<int>(decidable.size());
-    return count == 0 ? progressOfSet(set) : effectOfSetVotes(set, decidable, count, count);
 }
 
 } // namespace sb::console

@@ -5,7 +5,7 @@
 
 namespace sb::console {
 
-/// The members of a set that the user can see, in the order in which a confirmation lists them.
+/// The members of a set that the user can see.
 using SetMembers = std::vector<api::AccessRequest>;
 
 /// True if the request belongs to a set, unless a correction has replaced it.
@@ -17,27 +17,18 @@ using SetMembers = std::vector<api::AccessRequest>;
 /// it may be shown in green.
 [[nodiscard]] bool isPartOfUnwrittenSet(const api::AccessRequest &request);
 
-/// The status of a whole set of changes. It is green only if every member was written.
+/// The status of a whole set. It is green only if every member was executed.
 [[nodiscard]] ShownStatus statusOfSet(const api::RequestSet &set);
 /// Returns the server's sentence about the whole set.
 [[nodiscard]] QString progressOfSet(const api::RequestSet &set);
-/// Returns a line for each member whose write or rollout failed or may have failed, and for any
-/// member that was rejected.
+/// Returns a line for each distinct reason why a member failed, may have failed or, for a read, was
+/// rejected. Each line names its secrets.
 [[nodiscard]] QStringList failureLines(const SetMembers &members);
-/// Returns lines about what the set's progress text omits: open reviews and undone members.
+/// Returns lines about what the set's progress text omits: open reviews and undos.
 [[nodiscard]] QStringList followUpLines(const SetMembers &members);
 /// Returns a line for each distinct emergency approval, with who gave it and why.
 [[nodiscard]] QStringList emergencyLines(const SetMembers &members);
-/// Returns the members on which the user can vote.
-[[nodiscard]] SetMembers decidableIn(const SetMembers &members);
 /// True if the member is pending and still lacks approvals of its own.
 [[nodiscard]] bool needsApproval(const api::AccessRequest &member);
-
-/// States what approving the `selected` members does. `listed` is the number of members that the
-/// confirmation offers, and `decidable` the number on which the user can vote now.
-[[nodiscard]] QString effectOfSetVotes(const api::RequestSet &set, const SetMembers &selected,
-                                       int listed, int decidable);
-/// Says what a pending set waits for, and what the user's approval would do.
-[[nodiscard]] QString nextStepOfSet(const api::RequestSet &set, const SetMembers &members);
 
 } // namespace sb::console

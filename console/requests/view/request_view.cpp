@@ -175,7 +175,7 @@ std::vector<Chip> chipsOfSet(const AccessRequest &member, const api::RequestSet 
     std::vector<Chip> chips;
     if (member.isProduction())
         chips.push_back({tr("Production"), Tone::Production});
-    if (member.isPatch() && (set.counts.pending == 0 || !set.isFull()))
+    if (set.counts.pending == 0)
         chips.push_back({statusOfSet(set).text, statusOfSet(set).tone});
     return chips;
 }
@@ -290,16 +290,22 @@ void showHeadline(Headline &headline, const AccessRequest &request, const NameOf
     headline.showLine(chips, greyLineOf(request, projectName));
 }
 
+void showHeadlineOfSet(Headline &headline, const AccessRequest &entry, const api::RequestSet &set)
+{
+    QString sentence = oneLine(summaryOf(entry).sentence);
+    if (sentence.endsWith(u'.'))
+        sentence.chop(1);
+    headline.title().setSentence(sentence);
+    headline.showLine(chipsOfSet(entry, set), greyLineOfSet(entry, set));
+}
+
 void showHeadlineOfBatch(Headline &headline, const RequestBatch &batch, const NameOf &projectName)
 {
     const AccessRequest &first = batch.requests.front();
-    const bool isOpen = !first.set || first.set->counts.pending > 0;
-    headline.title().setSentence(
-        (isOpen ? tr("%1 wants to %2 in %3") : tr("%1 requested to %2 in %3"))
-            .arg(oneLine(requesterNameText(first)), actionOfBatch(batch.requests),
-                 placeOfBatch(first, projectName)));
-    if (first.set)
-        return headline.showLine(chipsOfSet(first, *first.set), greyLineOfSet(first, *first.set));
+    headline.title().setSentence(tr("%1 wants to %2 in %3")
+                                     .arg(oneLine(requesterNameText(first)),
+                                          actionOfBatch(batch.requests),
+                                          oneLine(environmentOf(first, projectName))));
     Sentence line(counted(static_cast<int>(batch.requests.size()), tr("request"), tr("requests")));
     if (batch.different > 0)
         line.addItem(counted(batch.different, tr("request differs and is listed separately"),

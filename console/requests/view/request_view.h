@@ -14,6 +14,9 @@ namespace sb::console {
 /// `openSecret` is set, the secret's name is a link that calls it.
 void showHeadline(Headline &headline, const api::AccessRequest &request, const NameOf &projectName,
                   const std::function<void()> &openSecret = {});
+/// `entry` is the set's entry in a list. `set` may be more recent.
+void showHeadlineOfSet(Headline &headline, const api::AccessRequest &entry,
+                       const api::RequestSet &set);
 void showHeadlineOfBatch(Headline &headline, const RequestBatch &batch, const NameOf &projectName);
 
 /// The caption includes the email address, because some people can choose their name.

@@ -2,7 +2,6 @@
 
 #include "console/style/tr.h"
 #include "console/texts/key_text.h"
-#include "shared/api/alike_requests.h"
 #include "shared/core/uuid_text.h"
 
 #include <algorithm>
@@ -52,7 +51,8 @@ void fetchSetMembers(Session &session, const QUuid &setId, client::CallSlot &slo
                             [done](client::ApiResult<client::Page<AccessRequest>> response) {
                                 if (!response)
                                     return done(client::apiFailure(response));
-                                done(api::inConfirmationOrder(std::move(response->items)));
+                                std::ranges::reverse(response->items);
+                                done(std::move(response->items));
                             });
 }
 
@@ -70,15 +70,6 @@ Sentence commentsOnMembers(const SetMembers &members)
                 .add(u'\n' + excerptOf(comment.text));
     }
     return comments;
-}
-
-QStringList commentIdsOf(const SetMembers &members)
-{
-    QStringList ids;
-    for (const AccessRequest &member : members)
-        ids += client::colleagueCommentIds(member);
-    ids.removeDuplicates();
-    return ids;
 }
 
 std::vector<CardLine> linesOfMembers(SetMembers members, const QUuid &shown,
@@ -121,13 +112,15 @@ CardLine lineOfHiddenMembers(const SetMembers &members)
                                : QString()};
 }
 
-CardLine lineOfSetHint(const SetMembers &members)
+CardLine lineOfSetHint(const SetMembers &members, const QUuid &user)
 {
     QString hint;
     for (const AccessRequest &member : members) {
         if (member.mayCorrect.value_or(false))
             return {.name = tr("Hint"),
                     .text = tr("Open a secret to correct it or comment on it.")};
+        if (member.isReadyToReveal() && member.requesterId == user)
+            return {.name = tr("Hint"), .text = tr("Open a secret to reveal its values.")};
         if (member.isPending() && member.mayComment.value_or(false))
             hint = tr("Open a secret to comment on it.");
         else if (hint.isEmpty() && lacksUndo(member))

@@ -7,15 +7,12 @@
 
 namespace sb::console {
 
-/// Fetches a set's members. One call returns everything that a page or a confirmation shows about
-/// them.
+/// Fetches a set's members with all their details, oldest first.
 void fetchSetMembers(Session &session, const QUuid &setId, client::CallSlot &slot,
                      const client::ResponseCallback<SetMembers> &done);
 
 /// Returns the colleagues' comments on all members, each below a caption that names its secret.
 [[nodiscard]] Sentence commentsOnMembers(const SetMembers &members);
-/// Returns the IDs of the colleagues' comments on all members.
-[[nodiscard]] QStringList commentIdsOf(const SetMembers &members);
 
 /// Returns a line for each member, with failures first. Each name is a link, except that of
 /// `shown`.
@@ -23,8 +20,8 @@ void fetchSetMembers(Session &session, const QUuid &setId, client::CallSlot &slo
                                                    const std::function<void(const QUuid &)> &open);
 /// Returns a line that counts the members that the user can't see. It is empty if there are none.
 [[nodiscard]] CardLine lineOfHiddenMembers(const SetMembers &members);
-/// Returns a line for the set's page that says where to comment or correct, or why there is no
-/// undo.
-[[nodiscard]] CardLine lineOfSetHint(const SetMembers &members);
+/// Returns a line for the set's page that says where to comment, correct or reveal, or why there
+/// is no undo.
+[[nodiscard]] CardLine lineOfSetHint(const SetMembers &members, const QUuid &user);
 
 } // namespace sb::console

@@ -10,7 +10,6 @@
 #include "tests/console/support/settle.h"
 
 #include <QClipboard>
-#include <QDir>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -20,6 +19,7 @@ using console::SubmitRequestDialog;
 using test::ConsoleFixture;
 using test::expectText;
 using test::SampleShop;
+using test::savePicture;
 
 namespace {
 
@@ -65,14 +65,6 @@ class TestConsoleSafeguards : public QObject
     static void press(QWidget *parent, const QString &name)
     {
         ConsoleFixture::click(test::awaitOffer(parent, name));
-    }
-
-    static void savePicture(QWidget *part, const QString &name)
-    {
-        if (const QString folder = qEnvironmentVariable("SB_TEST_PICTURES"); !folder.isEmpty()) {
-            test::settle();
-            QVERIFY(part->window()->grab().save(QDir(folder).filePath(name + u".png"_s)));
-        }
     }
 
     /// Has a colleague change the secret's password.

@@ -5,11 +5,11 @@
 #include "console/requests/inbox/inbox_page.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/detail_reader.h"
-#include "tests/console/support/painted_texts.h"
 #include "tests/console/support/proxied_fixture.h"
 #include "tests/console/support/sample_sets.h"
 #include "tests/console/support/settle.h"
 
+#include <QFileDialog>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QSignalSpy>
@@ -58,6 +58,12 @@ class TestConsoleSets : public QObject
     static QString toneOfOutcome(InboxPage *inbox)
     {
         return ConsoleFixture::child<QWidget>(inbox, u"outcome"_s)->property("tone").toString();
+    }
+
+    static void openMember(ConsoleFixture &fixture, InboxPage *inbox, const QString &id)
+    {
+        Q_EMIT inbox->detail().otherWanted(QUuid(id));
+        test::settle(fixture.session());
     }
 
 private Q_SLOTS:
@@ -212,20 +218,23 @@ private Q_SLOTS:
         InboxPage *inbox = inboxOf(fixture, u"developer"_s);
         QCOMPARE(test::rowsIn(inbox).size(), 2);
         QCOMPARE(test::rowsIn(inbox).filter(u"2 of 3 written"_s).size(), 1);
-        inbox->showView(InboxPage::View::All);
+        inbox->panel().quickFilter().setText(u"db-"_s);
         QTRY_COMPARE(test::rowsIn(inbox).filter(u"set: 2 of 3 written"_s).size(), 3);
+        inbox->panel().quickFilter().clear();
+        QTRY_COMPARE(test::rowsIn(inbox).size(), 2);
         // First the page of the set, then that of a member that was written.
-        for (const InboxPage::View view : {InboxPage::View::Mine, InboxPage::View::All}) {
-            inbox->showView(view);
-            test::settle(fixture.session());
-            inbox->open(partial[0]);
-            QCOMPARE(inbox->detail().isSet(), view == InboxPage::View::Mine);
+        for (const bool isSet : {true, false}) {
+            if (isSet)
+                inbox->open(partial[0]);
+            else
+                openMember(fixture, inbox, partial[0]);
+            QTRY_COMPARE(inbox->detail().isSet(), isSet);
             expectText(inbox, u"2 of 3 secrets were written"_s);
             QTRY_VERIFY(inbox->detail().outcome().contains(refs[2]));
             expectText(inbox, u"Vault denied the write."_s);
             QCOMPARE(toneOfOutcome(inbox), u"bad"_s);
-            QCOMPARE(console::statusOf(inbox->detail().request()).tone, console::Tone::Neutral);
         }
+        QCOMPARE(console::statusOf(inbox->detail().request()).tone, console::Tone::Neutral);
         inbox->open(whole[0]);
         expectText(inbox, u"2 of 2 secrets were written"_s);
         QCOMPARE(toneOfOutcome(inbox), u"good"_s);
@@ -247,27 +256,140 @@ private Q_SLOTS:
         }
     }
 
-    void setRowOmitsWaitingTagOfApprovedMember()
+    void setRowCountsItsApprovedMembers()
     {
         ConsoleFixture fixture;
         SampleShop shop(fixture.broker);
-        fixture.broker.approve(shop.submitSet(shop.addSecrets(u"shop/prod/db-"_s, 2)).front());
+        fixture.broker.approve(shop.submitSet(shop.addSecrets(u"shop/prod/db-"_s, 2)).back());
         const QStringList rows = test::rowsIn(inboxOf(fixture, u"developer"_s));
         QCOMPARE(rows.size(), 1);
-        QVERIFY2(!rows.front().contains(u"waiting for"_s), qPrintable(rows.front()));
+        QVERIFY2(rows[0].contains(u"1 of 2 approved"_s) && !rows[0].contains(u"waiting for"_s),
+                 qPrintable(rows[0]));
     }
 
-    void setRowShowsItsApprovals()
+    void largeSetsDoNotPushOtherRequestsOffThePage()
     {
         ConsoleFixture fixture;
         SampleShop shop(fixture.broker);
-        fixture.broker.sql("UPDATE workflow_definitions SET min_approvers = 2");
-        shop.submitSet(shop.addSecrets(u"shop/prod/db-"_s, 2));
+        const QStringList refs = shop.addSecrets(u"shop/prod/db-"_s, 50);
+        shop.submit(u"shop/prod/oldest"_s, u"k8Qz3mVw"_s);
+        shop.submitSet(refs);
+        shop.submitSet(refs, {{30, u"changeme"_s}});
+        InboxPage *inbox = inboxOf(fixture, u"developer"_s);
+        QCOMPARE(inbox->panel().filter().table().rowCount(), 3);
+        QVERIFY(test::rowsIn(inbox).back().contains(u"shop/prod/oldest"_s));
+        // The member with the problem is in view, although all of them have a warning.
+        expectText(ConsoleFixture::child<QWidget>(inbox, u"setMembers"_s), refs[30]);
+        expectText(inbox, u"All 50 secrets: "_s);
+        test::savePicture(inbox, u"set-of-50"_s);
+    }
+
+    void searchAndExportListTheMembersOfSets()
+    {
+        ConsoleFixture fixture;
+        SampleShop shop(fixture.broker);
+        const QStringList refs = shop.addSecrets(u"shop/prod/db-"_s, 3);
+        const QStringList ids = shop.submitSet(refs);
         InboxPage *inbox = inboxOf(fixture, u"approver"_s);
-        QVERIFY(std::ranges::any_of(test::textsPaintedBy(*inbox->panel().view().viewport()),
-                                    [](const test::PaintedText &each) {
-                                        return each.text.startsWith(u"0 of 2 approvals"_s);
-                                    }));
+        for (const QString &words : {refs[1], ids[1].left(8)}) {
+            inbox->panel().quickFilter().setText(words);
+            QTRY_COMPARE(test::rowsIn(inbox).filter(refs[1]).size(), 1);
+            test::settle(fixture.session());
+            QCOMPARE(fixture.window().windowTitle().left(3), u"(1)"_s);
+            inbox->panel().quickFilter().clear();
+            QTRY_COMPARE(test::rowsIn(inbox).filter(u"change 3 secrets"_s).size(), 1);
+        }
+        inbox->showView(InboxPage::View::All);
+        press(inbox, u"showEach"_s, u"List separately"_s);
+        QTRY_COMPARE(test::rowsIn(inbox).size(), 3);
+        inbox->open(u"status=pending"_s);
+        QTRY_COMPARE(test::rowsIn(inbox).size(), 1);
+        press(inbox, u"export"_s);
+        fixture.dialog<QFileDialog>()->reject();
+        QCOMPARE(test::rowsIn(inbox).size(), 3);
+    }
+
+    void rejectedSetSaysOnceWhoRejectedItAndWhy()
+    {
+        ConsoleFixture fixture;
+        SampleShop shop(fixture.broker);
+        const QStringList ids = shop.submitSet(shop.addSecrets(u"shop/prod/db-"_s, 3));
+        QCOMPARE(fixture.broker
+                     .post(u"/api/v1/requests/%1/reject"_s.arg(ids[1]), u"carla"_s,
+                           R"({"reason":"Change freeze"})")
+                     .status,
+                 200);
+        InboxPage *inbox = inboxOf(fixture, u"developer"_s);
+        QVERIFY(test::rowsIn(inbox).front().contains(u"rejected"_s));
+        test::savePicture(inbox, u"set-rejected"_s);
+        // First the page of the set, then that of a member without the vote.
+        for (const bool isSet : {true, false}) {
+            QCOMPARE(inbox->detail().isSet(), isSet);
+            QVERIFY(inbox->detail().outcome().contains(u"Rejected by carla"_s));
+            QCOMPARE(inbox->detail().outcome().count(u"Change freeze"_s), 1);
+            openMember(fixture, inbox, ids[0]);
+        }
+    }
+
+    void setPageSaysIfTheApprovalWouldNotCount()
+    {
+        ConsoleFixture fixture;
+        SampleShop shop(fixture.broker);
+        fixture.broker.sql(
+            "UPDATE workflow_definitions SET approver_role_id = (SELECT id FROM roles WHERE name = "
+            "'approver'), further_groups = (SELECT jsonb_build_array(jsonb_build_object("
+            "'role_id', id, 'role_name', name, 'min_approvers', 1)) FROM roles WHERE name = "
+            "'admin')");
+        for (const QString &id : shop.submitSet(shop.addSecrets(u"shop/prod/db-"_s, 2)))
+            fixture.broker.approve(id);
+        InboxPage *inbox = inboxOf(fixture, u"carla"_s);
+        inbox->showView(InboxPage::View::All);
+        expectText(inbox, u"your vote won't count"_s);
+    }
+
+    void setOfReadsIsOneRowThatLeadsToEachReveal()
+    {
+        ConsoleFixture fixture;
+        SampleShop shop(fixture.broker);
+        const QStringList refs = shop.addSecrets(u"shop/prod/db-"_s, 2);
+        const QByteArray read = R"({"target_keys":["PASSWORD"]})";
+        const QStringList ids = shop.vault.submitSet({{refs[0], read}, {refs[1], read}});
+        for (const QString &id : ids)
+            fixture.broker.approve(id);
+        shop.vault.work();
+        InboxPage *inbox = inboxOf(fixture, u"developer"_s);
+        QCOMPARE(test::rowsIn(inbox).size(), 1);
+        QVERIFY(test::rowsIn(inbox).front().contains(u"ready to reveal"_s));
+        expectText(inbox, u"Open a secret to reveal its values."_s);
+        QVERIFY(!test::offers(inbox, u"reveal"_s));
+        test::savePicture(inbox, u"set-of-reads"_s);
+        for (const QString &id : ids) {
+            openMember(fixture, inbox, id);
+            awaitOffer(inbox, u"reveal"_s);
+        }
+    }
+
+    void endedAccessNoLongerOffersUnrevealedValues()
+    {
+        ConsoleFixture fixture;
+        SampleShop shop(fixture.broker);
+        shop.vault.write(u"shop/prod/db"_s, {u"PASSWORD"_s, u"USER"_s});
+        const QString id = shop.vault.execute(
+            u"shop/prod/db"_s, R"({"target_keys":["PASSWORD","USER"],"access_seconds":7200})");
+        const QString wrap = fixture.broker.value("SELECT min(id::text) FROM secret_wraps");
+        QCOMPARE(fixture.broker
+                     .post(u"/api/v1/requests/%1/wraps/%2/consume"_s.arg(id, wrap), u"developer"_s)
+                     .status,
+                 200);
+        InboxPage *inbox = inboxOf(fixture, u"developer"_s);
+        press(inbox, u"reveal"_s);
+        auto *values = fixture.dialog<console::RevealDialog>();
+        expectText(values, u"“Reveal again” until your access ends"_s);
+        values->reject();
+        press(inbox, u"endAccess"_s);
+        confirm(fixture.dialog<console::ConfirmDialog>(), {});
+        expectText(inbox, u"Access has ended"_s);
+        QVERIFY(!test::offers(inbox, u"reveal"_s));
     }
 
     void afterAPartialWriteOnlyTheRestIsRequestedAgain()
@@ -281,14 +403,11 @@ private Q_SLOTS:
         shop.vault.refuseWrites(refs[1]);
         shop.vault.work();
         InboxPage *inbox = inboxOf(fixture, u"developer"_s);
-        inbox->showView(InboxPage::View::All);
-        test::settle(fixture.session());
-        inbox->open(ids[0]);
-        test::settle(fixture.session());
+        openMember(fixture, inbox, ids[0]);
         QVERIFY(!ConsoleFixture::child<QPushButton>(inbox, u"again"_s)->isVisible());
         awaitOffer(inbox, u"undoSet"_s);
         awaitOffer(inbox, u"undoOnly"_s);
-        inbox->open(ids[1]);
+        openMember(fixture, inbox, ids[1]);
         awaitOffer(inbox, u"again"_s, u"Re&quest only this secret…"_s);
     }
 
@@ -317,7 +436,7 @@ private Q_SLOTS:
         reply[u"warning_levels"] = QJsonArray{u"danger"_s};
         fixture.proxy.spoil("POST " + path.toUtf8(), {.body = QJsonDocument(reply).toJson()});
         InboxPage *inbox = inboxOf(fixture, u"developer"_s);
-        inbox->open(id);
+        openMember(fixture, inbox, id);
         press(inbox, u"endAccess"_s);
         auto *dialog = fixture.dialog<console::ConfirmDialog>();
         expectText(

@@ -258,12 +258,12 @@ private Q_SLOTS:
         request.targetKeys = {u"K"_s};
         request.generatedValues.insert(u"K"_s, QJsonObject());
         request.mayDecide = true;
-        request.summary = {.isRoutine = true};
+        request.summary = {.isRoutine = true, .similarityKey = u"k"_s};
         std::vector rows(2, request);
         rows[1].id = QUuid::createUuid();
         console::InboxModel model([](const QUuid &id) { return core::toText(id); }, nullptr);
         model.setRows(rows);
-        QCOMPARE(model.formBatches(console::InboxModel::Grouping::ForVotes, {}).size(), 1);
+        QCOMPARE(model.formBatches({}).size(), 1);
         QCOMPARE(model.rowAt(0).line.section(u" · "_s, 1), u"change 1 secret"_s);
         QCOMPARE(model.rowAt(0).title, u"…/staging"_s);
     }

@@ -93,14 +93,12 @@ private Q_SLOTS:
             openMember(fixture, inbox, ref);
             QCOMPARE(inbox->detail().request().targetSecretRef, ref);
             QVERIFY(!inbox->detail().isSet());
-            QCOMPARE(test::rowsIn(inbox).size(), 2);
+            QCOMPARE(test::rowsIn(inbox).size(), 1);
             const QString row = test::rowsIn(inbox).filter(u"change 2 secrets"_s).value(0);
             QVERIFY2(row.contains(u"value problem"_s) && row.contains(u"comment"_s),
                      qPrintable(row));
         }
-        const int setRow = test::rowsIn(inbox).front().contains(u"change 2 secrets"_s) ? 0 : 1;
-        list->setCurrentIndex(list->model()->index(setRow, 0));
-        QTRY_COMPARE(test::rowsIn(inbox).size(), 1);
+        list->setCurrentIndex(list->model()->index(0, 0));
         QVERIFY(inbox->detail().isSet());
     }
 
@@ -128,7 +126,8 @@ private Q_SLOTS:
         test::waitUntilClosed(open);
         QCOMPARE(fixture.broker.count("access_requests WHERE status = 'pending' AND set_size = 2"),
                  2);
-        QTRY_COMPARE(test::rowsIn(inbox).filter(u"replaced"_s).size(), 1);
+        expectText(ConsoleFixture::child<QWidget>(inbox, u"setMembers"_s), u"corrected"_s);
+        QCOMPARE(test::rowsIn(inbox).size(), 1);
     }
 
     void commentFromBeforeACorrectionAndOwnVotesAreMarked()
@@ -168,8 +167,8 @@ private Q_SLOTS:
 
         fixture.session().signOut();
         inbox = inboxOf(fixture, u"approver"_s);
-        QCOMPARE(test::rowsIn(inbox).size(), 2);
-        QCOMPARE(fixture.window().windowTitle().left(3), u"(2)"_s);
+        QCOMPARE(test::rowsIn(inbox).size(), 1);
+        QCOMPARE(fixture.window().windowTitle().left(3), u"(1)"_s);
         QCOMPARE(paintedIn(inbox).count(u"comment"_s), 1);
         inbox->open(ids[1]);
         expectText(ConsoleFixture::child<QWidget>(inbox, u"colleagueComment"_s),
@@ -214,6 +213,13 @@ private Q_SLOTS:
         QTRY_VERIFY(inbox->detail().isSet() && inbox->detail().request().undoesId);
         expectText(inbox, u"Open a secret to correct it"_s);
         savePicture(inbox, u"undo-submitted"_s);
+
+        test::chooseRow(inbox, u"executed"_s);
+        expectText(inbox, u"An undo has been requested"_s);
+        QVERIFY(!test::offers(inbox, u"undoSet"_s));
+        savePicture(inbox, u"undo-pending"_s);
+        press(inbox, u"openUndo"_s);
+        QTRY_VERIFY(inbox->detail().request().undoesId);
     }
 
     void undoOfOneMemberWarnsAndIsShownOnItsSet()
@@ -237,6 +243,7 @@ private Q_SLOTS:
             fixture.broker.value("SELECT id FROM access_requests WHERE undoes_id IS NOT NULL"));
         shop.vault.work();
         inbox->showView(InboxPage::View::All);
+        inbox->panel().quickFilter().setText(u"db-"_s);
         QTRY_COMPARE(test::rowsIn(inbox).filter(u"undone"_s).size(), 1);
         QCOMPARE(test::rowsIn(inbox).filter(u"undone"_s).front().count(u"undone"_s), 1);
         inbox->open(id);

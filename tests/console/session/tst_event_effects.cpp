@@ -128,7 +128,7 @@ public:
 };
 
 const client::RequestFilter waitingFilter{
-    .mayDecide = true, .withReviews = true, .withSummary = true};
+    .mayDecide = true, .withReviews = true, .withSummary = true, .foldsSets = true};
 
 console::WaitingList::Rows fetchFrom(console::WaitingList &list, const client::PageRequest &page)
 {
