@@ -104,8 +104,12 @@ Weight ownWeightOf(const DecisionFacts &facts, const Candidate &candidate,
         const auto has = [&](const Candidate &one) {
             return concern.requestIds.contains(one.request.id);
         };
-        if (concern.weight > weight && has(candidate) &&
-            (facts.decidableCount() == 1 || !std::ranges::all_of(facts.decidable(), has)))
+        // Someone who can't decide any of them, such as the requester, still sees the worst first.
+        const bool isShared =
+            facts.decidableCount() == 0
+                ? std::ranges::all_of(facts.candidates, has)
+                : facts.decidableCount() > 1 && std::ranges::all_of(facts.decidable(), has);
+        if (concern.weight > weight && has(candidate) && !isShared)
             weight = concern.weight;
     }
     return weight;
