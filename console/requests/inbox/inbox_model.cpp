@@ -91,16 +91,11 @@ void addTags(const AccessRequest &request, std::vector<Chip> &chips)
 std::optional<ShownStatus> statusOfRow(const AccessRequest &first, bool isSet)
 {
     if (isSet && first.set) {
-        ShownStatus status = statusOfSet(*first.set);
+        const ShownStatus status = statusOfSet(*first.set);
         // If there are values to reveal, say so instead of “executed”.
         if (!first.isPatch() && status.tone == Tone::Good)
             return statusOf(first);
-        if (status.tone == Tone::Neutral)
-            return std::nullopt;
-        if (status.tone == Tone::Good &&
-            std::ranges::contains(summaryOf(first).tags, u"danger"_s, &api::RequestTag::level))
-            status.tone = Tone::Neutral;
-        return status;
+        return status.tone == Tone::Neutral ? std::nullopt : std::optional(status);
     }
     if (needsApproval(first))
         return std::nullopt;
@@ -154,7 +149,11 @@ std::vector<Chip> chipsOfRow(const AccessRequest &first, const RequestBatch &bat
     if (const auto status = statusOfRow(first, !batch.requests.empty() && first.set)) {
         std::erase_if(
             chips, [&](const Chip &chip) { return chip.text == status->text && !isVital(chip); });
-        chips.insert(chips.begin() + vital, {status->text, status->tone});
+        // A red tag, such as for a database user that still works, means that not all is well.
+        const bool isMisleading =
+            status->tone == Tone::Good && std::ranges::contains(chips, Tone::Bad, &Chip::tone);
+        chips.insert(chips.begin() + vital,
+                     {status->text, isMisleading ? Tone::Neutral : status->tone});
     }
     if (first.isProduction())
         chips.insert(chips.begin() + (isCrowded ? vital : 0), {tr("Production"), Tone::Production});

@@ -81,7 +81,13 @@ void InboxPage::connectList()
 void InboxPage::connectDetail()
 {
     connect(m_detail, &RequestDetail::noticeRaised, this, &Page::showNotice);
-    connect(m_detail, &RequestDetail::otherWanted, this, &InboxPage::showRequest);
+    connect(m_detail, &RequestDetail::otherWanted, this, [this](const QUuid &id) {
+        // A pending undo is usually a set itself.
+        if (m_detail->request().set.value_or(api::RequestSet()).openUndoId == id)
+            showLinked(id);
+        else
+            showRequest(id);
+    });
     connect(m_detail, &RequestDetail::rendered, this, &InboxPage::followLink, Qt::QueuedConnection);
     connect(&m_names, &NameDirectory::changed, this, [this] {
         m_model.refreshTexts();

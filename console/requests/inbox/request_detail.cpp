@@ -437,7 +437,7 @@ void RequestDetail::showOutcome(const QString &own)
         for (const QString &line :
              failures + (isSet() ? emergencyLines(m_members) : QStringList()) + followUps)
             text.add(u'\n' + line);
-        // The set's progress already says who rejected it and why.
+        // The lines above already explain a rejection.
         if (!isSet() && m_request.status != api::RequestStatus::Rejected)
             text.add(u'\n' + tr("This request: %1").arg(own));
         Tone tone = failures.isEmpty() ? statusOfSet(*m_request.set).tone : Tone::Bad;

@@ -43,6 +43,12 @@ QString progressOfSet(const api::RequestSet &set)
 
 QStringList failureLines(const SetMembers &members)
 {
+    const auto isQuotedBySet = [](const AccessRequest &member) {
+        return member.set && !member.rejectReason.isEmpty() &&
+               progressOfSet(*member.set).contains(oneLine(member.rejectReason));
+    };
+    // Changes are rejected together, so one quote in the set's progress explains them all.
+    const bool hasQuote = std::ranges::any_of(members, isQuotedBySet);
     QStringList failures;
     QHash<QString, QStringList> secrets;
     for (const AccessRequest &member : members) {
@@ -51,8 +57,8 @@ QStringList failureLines(const SetMembers &members)
             failure = tr("May or may not have been changed. Check the secret store.");
         else if (member.status == RequestStatus::Failed)
             failure = member.failureReason.isEmpty() ? tr("Failed.") : member.failureReason;
-        // The set's own progress says why a set of changes was rejected.
-        else if (!member.isPatch() && !member.rejectReason.isEmpty())
+        else if (!member.rejectReason.isEmpty() &&
+                 !(member.isPatch() ? hasQuote : isQuotedBySet(member)))
             failure = tr("Rejected: “%1”").arg(member.rejectReason);
         if (failure.isEmpty())
             continue;

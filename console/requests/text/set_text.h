@@ -21,8 +21,8 @@ using SetMembers = std::vector<api::AccessRequest>;
 [[nodiscard]] ShownStatus statusOfSet(const api::RequestSet &set);
 /// Returns the server's sentence about the whole set.
 [[nodiscard]] QString progressOfSet(const api::RequestSet &set);
-/// Returns a line for each distinct reason why a member failed, may have failed or, for a read, was
-/// rejected. Each line names its secrets.
+/// Returns a line for each distinct reason why a member failed, may have failed or was
+/// rejected, unless the set's progress gives it. Each line names its secrets.
 [[nodiscard]] QStringList failureLines(const SetMembers &members);
 /// Returns lines about what the set's progress text omits: open reviews and undos.
 [[nodiscard]] QStringList followUpLines(const SetMembers &members);

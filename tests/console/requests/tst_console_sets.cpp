@@ -84,7 +84,7 @@ private Q_SLOTS:
         QCOMPARE(test::rowsIn(inbox).size(), 2);
         QCOMPARE(notices.size(), 2);
         inbox->open(ids[1]);
-        QVERIFY(test::selectedRowIn(inbox).contains(u"change 3 secrets"_s));
+        QTRY_VERIFY(test::selectedRowIn(inbox).contains(u"change 3 secrets"_s));
         press(inbox, u"approve"_s, u"&Approve 3…"_s);
         auto *dialog = fixture.dialog<DecisionDialog>();
         for (const QString &text :

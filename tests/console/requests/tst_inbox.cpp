@@ -360,6 +360,16 @@ private Q_SLOTS:
         QCOMPARE(model.rowAt(0).chips.back().tone, console::Tone::Neutral);
     }
 
+    void unremovedDatabaseUserIsNotShownAsSuccess()
+    {
+        api::AccessRequest request{.status = api::RequestStatus::Executed};
+        request.summary = {.tags = {{.text = u"user not removed"_s, .level = u"danger"_s}}};
+        console::InboxModel model({}, nullptr);
+        model.setRows({request});
+        QCOMPARE(model.rowAt(0).chips.front().text, u"user not removed"_s);
+        QCOMPARE(model.rowAt(0).chips.back().tone, console::Tone::Neutral);
+    }
+
     void detailShowsSummarySentenceAndSingleTimeline()
     {
         ConsoleFixture fixture;

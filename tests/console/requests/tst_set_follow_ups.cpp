@@ -219,7 +219,7 @@ private Q_SLOTS:
         QVERIFY(!test::offers(inbox, u"undoSet"_s));
         savePicture(inbox, u"undo-pending"_s);
         press(inbox, u"openUndo"_s);
-        QTRY_VERIFY(inbox->detail().request().undoesId);
+        QTRY_VERIFY(inbox->detail().isSet() && inbox->detail().request().undoesId);
     }
 
     void undoOfOneMemberWarnsAndIsShownOnItsSet()
