@@ -5,6 +5,7 @@
 #include "console/session/error_text.h"
 #include "console/style/tr.h"
 #include "console/texts/key_text.h"
+#include "console/widgets/first_size.h"
 #include "shared/api/request_text.h"
 #include "shared/core/uuid_text.h"
 
@@ -195,7 +196,8 @@ bool DecisionDialog::isApproval() const
 void DecisionDialog::addTextField()
 {
     // Put the field below the scrolling part, so that focusing it can't scroll a concern away.
-    auto *holder = new QWidget(this);
+    auto *holder = new QFrame(this);
+    holder->setProperty("role", u"line"_s);
     QFormLayout *rows = makeFormLayout();
     holder->setLayout(rows);
     addBelowForm(*holder);
@@ -433,6 +435,16 @@ void DecisionDialog::takeResponse(const ApiResult<client::Page<AccessRequest>> &
     // After a lost response, leave everything as it is, so that a retry sends the same decision.
     if (m_isPreviewDue || !error.isTransient())
         fetchPreview();
+}
+
+bool DecisionDialog::event(QEvent *event)
+{
+    const bool isHandled = GuardedDialog::event(event);
+    // Measure against the screen, because the dialog grows with its content.
+    if (event->type() == QEvent::LayoutRequest && isVisible())
+        m_view->setRoom(sizeOnScreen(*this, {0, QWIDGETSIZE_MAX}).height() - height() +
+                        area().height());
+    return isHandled;
 }
 
 void DecisionDialog::reject()

@@ -32,6 +32,7 @@ Q_SIGNALS:
 protected:
     [[nodiscard]] bool isReady() const override;
     void send() override;
+    bool event(QEvent *event) override;
 
 private:
     enum class State {

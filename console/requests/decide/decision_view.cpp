@@ -3,7 +3,6 @@
 #include "console/requests/view/request_view.h"
 #include "console/style/tr.h"
 #include "console/texts/key_text.h"
-#include "console/widgets/first_size.h"
 #include "shared/api/change_text.h"
 #include "shared/api/request_text.h"
 #include "shared/core/uuid_text.h"
@@ -71,11 +70,16 @@ QString factsOfLine(const AccessRequest &request)
     return facts.join(u'\n');
 }
 
+bool needsConfirming(const DecisionConcern &concern)
+{
+    return toneOfLevel(concern.level) != Tone::Info;
+}
+
 /// Returns the concerns about the request that need a confirmation, most serious first.
 std::vector<DecisionConcern> concernsAbout(const QUuid &id, const api::DecisionPreview &preview)
 {
     const auto applies = [text = core::toText(id)](const DecisionConcern &concern) {
-        return toneOfLevel(concern.level) != Tone::Info && concern.requestIds.contains(text);
+        return needsConfirming(concern) && concern.requestIds.contains(text);
     };
     return preview.concerns | std::views::filter(applies) | std::ranges::to<std::vector>();
 }
@@ -111,7 +115,8 @@ Chip chipOfConcerns(const std::vector<DecisionConcern> &concerns)
     for (const DecisionConcern &concern : concerns)
         kinds.append(QString(concern.kind).replace(u'_', u' '));
     kinds.removeDuplicates();
-    return {kinds.join(u", "_s), concerns.empty() ? Tone::Neutral : toneOfConcern(concerns[0])};
+    return {kinds.join(u", "_s),
+            std::ranges::contains(concerns, Tone::Bad, toneOfConcern) ? Tone::Bad : Tone::Warning};
 }
 
 /// Returns the full version of each text that the banners or the details only show an excerpt of.
@@ -188,17 +193,24 @@ public:
     void showItem(const DecisionItem &item, const api::DecisionPreview &preview)
     {
         const Chip chip = chipOfConcerns(concernsAbout(item.request.id, preview));
-        const QString status = item.isDecidable() ? remark : api::withLocalTimes(item.whyNot);
-        Sentence facts(factsOfLine(item.request));
-        if (!status.isEmpty())
-            facts.add(u'\n' + oneLine(status),
-                      item.isDecidable() ? Emphasis::Caution : Emphasis::Bold);
-        m_facts->setSentence(facts, true);
+        m_known = factsOfLine(item.request);
+        if (!item.isDecidable()) {
+            m_known.add(u'\n' + oneLine(api::withLocalTimes(item.whyNot)), Emphasis::Bold);
+            remark.clear();
+        }
+        showFacts();
         m_chip->setChip(chip);
-        tick->setAccessibleDescription(QString(facts.text + u'\n' + chip.text).trimmed());
+        tick->setAccessibleDescription(QString(m_known.text + u'\n' + chip.text).trimmed());
         tick->setVisible(!preview.isAllOrNone);
         tick->setEnabled(item.isDecidable());
         tick->setChecked(item.isDecidable() && (tick->isChecked() || preview.isAllOrNone));
+    }
+
+    void showFacts()
+    {
+        m_facts->setSentence(
+            Sentence(m_known).add(remark.isEmpty() ? QString() : u'\n' + remark, Emphasis::Caution),
+            true);
     }
 
     QCheckBox *const tick = new QCheckBox(this);
@@ -206,6 +218,7 @@ public:
     QString remark;
 
 private:
+    Sentence m_known;
     ChipLabel *m_chip = new ChipLabel(this);
     TextBlock *m_facts = new TextBlock(console::tr("Request details"), this);
 };
@@ -240,17 +253,15 @@ void DecisionView::setPreview(const api::DecisionPreview &preview)
         m_headline->title().setSentence(oneLine(preview.sentence));
         // Include the email address, because some users can choose their own display name.
         Sentence line(oneLine(requesterText(first)));
-        const int comments =
-            static_cast<int>(std::ranges::count_if(preview.concerns, isCommentConcern));
-        if (comments > 0)
-            line.addItem(counted(comments, tr("comment"), tr("comments")), Emphasis::Caution);
+        // The count reveals concerns that are scrolled out of view.
+        if (const int count =
+                static_cast<int>(std::ranges::count_if(preview.concerns, needsConfirming)))
+            line.addItem(counted(count, tr("concern"), tr("concerns")), Emphasis::Caution);
         m_headline->showLine({}, line);
         showLines(before);
         m_reason->hide();
         m_keys->hide();
         m_details->setLines({}, linesOfDetails(preview));
-        // However many concerns there are, the first request stays in view below them.
-        m_pane->setMaximumHeight(sizeOnScreen(*window(), {0, scaled(1000)}).height() * 3 / 10);
     } else {
         showHeadline(*m_headline, first, m_projectName);
         const QString emergency =
@@ -263,6 +274,13 @@ void DecisionView::setPreview(const api::DecisionPreview &preview)
     showConcerns();
     m_pane->setVisible(!preview.concerns.empty() || !m_details->isHidden());
     m_longTexts->setLines({}, linesOfLongTexts(preview, isList));
+}
+
+void DecisionView::setRoom(int height)
+{
+    constexpr int headingAndFirstLine = 170;
+    const int most = std::min(height / 2, height - scaled(headingAndFirstLine));
+    m_pane->setMaximumHeight(m_lines.isEmpty() ? QWIDGETSIZE_MAX : std::max(scaled(56), most));
 }
 
 void DecisionView::showConcerns()
@@ -309,11 +327,15 @@ void DecisionView::showLines(const api::DecisionPreview &before)
             line->tick->setChecked(isFirst && !item.needsOptIn);
             if (!isFirst)
                 line->remark = tr("Added while this window was open.");
-            connect(line->tick, &QCheckBox::clicked, this, &DecisionView::selectionChanged);
+            connect(line->tick, &QCheckBox::clicked, this, [this, line] {
+                line->remark.clear();
+                line->showFacts();
+                Q_EMIT selectionChanged();
+            });
         } else if (line->tick->isChecked() && !m_preview.isAllOrNone &&
                    std::ranges::any_of(concernsAbout(id, m_preview), isUnread)) {
             line->tick->setChecked(false);
-            line->remark = tr("Got a new concern while this window was open.");
+            line->remark = tr("Deselected because of a new concern.");
         }
         line->showItem(item, m_preview);
         setTone(*line, m_lines.isEmpty() ? u"first"_s : QString());

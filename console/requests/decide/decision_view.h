@@ -21,6 +21,10 @@ public:
     /// requests with a new concern, and never selects one that it adds.
     void setPreview(const api::DecisionPreview &preview);
 
+    /// Limits the height of the concerns, so that a list's first request is visible within
+    /// `height`.
+    void setRoom(int height);
+
     [[nodiscard]] const api::DecisionPreview &preview() const { return m_preview; }
 
     /// True if only one request is shown, with all its details.

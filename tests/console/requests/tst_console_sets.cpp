@@ -481,7 +481,7 @@ private Q_SLOTS:
         test::settle(fixture.session());
 
         shop.vault.work();
-        expectText(dialog, u"Got a new concern"_s);
+        expectText(dialog, u"Deselected because of a new concern."_s);
         QVERIFY(!tickOf(dialog, misspelled)->isChecked());
         QVERIFY(tickOf(dialog, first)->isChecked());
     }
