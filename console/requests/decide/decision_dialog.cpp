@@ -199,6 +199,7 @@ void DecisionDialog::addTextField()
     auto *holder = new QFrame(this);
     holder->setProperty("role", u"line"_s);
     QFormLayout *rows = makeFormLayout();
+    rows->setContentsMargins(0, spacing::half, 0, 0);
     holder->setLayout(rows);
     addBelowForm(*holder);
     continueIn(*rows);
