@@ -68,18 +68,31 @@ def sets(stage):
         for member in ids:
             stage.call(None, approval(scene.approver, member))
 
+    def list_folded():
+        # With a cursor, the server also checks which sets earlier pages have listed.
+        cursor = base64.urlsafe_b64encode((time.time_ns() // 1000).to_bytes(8) + bytes(16)).decode()
+        for query in ("may_decide=true", "decided_by_me=true", "limit=2", "search=release"):
+            for page in ("", "&cursor=" + cursor):
+                for who in (scene.approver.headers, stage.admin):
+                    stage.api(f"GET requests?{query}&fold_sets=true&with_summary=true{page}", who=who)
+
     stage.api("POST request-sets/check", {"type": "patch", "requests": changes}, developer)
     ids = submit_set()
     stage.api(f"POST requests/{ids[0]}/redact", {"part": "justification"})
     ids[1] = stage.api("POST requests", changes[1] | {"corrects_id": ids[1]}, developer)["id"]
     approve(ids[:1])
-    for query in ("may_decide=true", "set_id=" + ids[0], "may_decide=true&fold_sets=true", "fold_sets=true", "search=" + ids[0][:8]):
+    for query in ("may_decide=true", "set_id=" + ids[0], "search=" + ids[0][:8]):
         stage.api(f"GET requests?{query}&with_summary=true", who=scene.approver.headers)
+    list_folded()
     stage.api(f"POST requests/{ids[1]}/approve", {"seen_comments": []}, scene.approver.headers)
     approve(ids[2:])
     stage.api(f"POST requests/{ids[0]}/cancel", {}, developer)
     approve(submit_set())
     stage.finish_jobs(team.agent)
+    ids = submit_set()
+    stage.api(f"POST requests/{ids[0]}/reject", {"reason": "Too early."}, scene.approver.headers)
+    stage.api(f"POST requests/{ids[1]}/redact", {"part": "rejection"})
+    list_folded()
 
 
 @repeated

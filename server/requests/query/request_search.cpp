@@ -447,8 +447,8 @@ QHash<QUuid, Membership> membershipsOf(Transaction &tx,
     QHash<QUuid, Membership> found;
     if (requests.empty())
         return found;
-    for (const Row &row :
-         tx.query(listSets, {arrayOf(requests | std::views::transform(&domain::PageCursor::id))}))
+    const QString ids = arrayOf(requests | std::views::transform(&domain::PageCursor::id));
+    for (const auto rows = tx.query(listSets, {ids}); const Row &row : rows)
         found.insert(row.uuid("id"_L1), {.setId = row.uuid("set_id"_L1),
                                          .setSize = static_cast<int>(row.integer("set_size"_L1))});
     return found;

@@ -159,7 +159,8 @@ void sets::addVisibleFacts(Transaction &tx, QHash<QUuid, domain::StoredSet> &set
     const auto isRejected = [](const domain::SetMember &member) {
         return member.status == api::RequestStatus::Rejected;
     };
-    for (const Row &row : queryAs(tx, viewer, listRejections, sets, isRejected))
+    for (const auto rows = queryAs(tx, viewer, listRejections, sets, isRejected);
+         const Row &row : rows)
         sets[row.uuid("set_id"_L1)].rejection = {.memberId = row.uuid("member_id"_L1),
                                                  .votes = static_cast<int>(row.integer("votes"_L1)),
                                                  .voterName = row.text("display_name"_L1),
@@ -169,7 +170,7 @@ void sets::addVisibleFacts(Transaction &tx, QHash<QUuid, domain::StoredSet> &set
         return member.status == api::RequestStatus::Executed && member.isFetched &&
                !member.isUndone;
     };
-    for (const Row &row : queryAs(tx, viewer, listUndos, sets, isWritten))
+    for (const auto rows = queryAs(tx, viewer, listUndos, sets, isWritten); const Row &row : rows)
         sets[row.uuid("set_id"_L1)].openUndoId = row.uuid("id"_L1);
 }
 
