@@ -276,7 +276,7 @@ private:
                                       .next = u"%1 can reveal each name and password once."_s.arg(
                                           isForRequester() ? u"You"_s : requester())};
             const bool isTimed = std::ranges::any_of(m_notification.requests, [](const auto &read) {
-                return read.accessSeconds.has_value();
+                return read.accessSeconds || read.accessRequestId;
             });
             return MessageContent{.headline = u"%1 values %2: %3"_s.arg(owner(), state, secrets()),
                                   .next = (isTimed ? u"%1 can reveal the values now."_s

@@ -93,7 +93,7 @@ void askForHoursAndRevealAgain(Visitor &person, BrokerFixture &broker)
     person.browser.evaluate(u"history.back()"_s);
     person.press(u"Reveal again"_s);
     person.see(u"Show original access request"_s);
-    person.see(u"You can reveal each value once, until "_s);
+    person.see(u", and read them again as long as access lasts."_s);
     person.press(u"End access…"_s);
     person.checkLayout(u"access-end"_s);
     person.press(u"End access"_s);

@@ -55,6 +55,18 @@ class TestNotificationText : public QObject
 
 private Q_SLOTS:
 
+    void timedReadIsNotDescribedAsOneTime()
+    {
+        Notification notification = aNotification(NotificationEvent::Executed);
+        domain::NotifiedRequest &request = notification.requests[0];
+        request.type = api::RequestType::Read;
+        request.status = api::RequestStatus::Executed;
+        request.valuesExpireAt = notification.at;
+        QVERIFY(notify::mailTextOf(notification).contains(u"can reveal each value once."_s));
+        request.accessSeconds = 3600;
+        QVERIFY(notify::mailTextOf(notification).contains(u"can reveal the values now."_s));
+    }
+
     void onlyEmailsListEligibleApproversByName()
     {
         Notification notification = aNotification();
