@@ -15,6 +15,7 @@ namespace sb::cli {
 [[nodiscard]] std::vector<Command> requestCommands();
 /// `request comment` and `request comments`.
 [[nodiscard]] std::vector<Command> commentCommands();
+[[nodiscard]] std::vector<Command> remindCommands();
 /// `request emergency` and `request review`.
 [[nodiscard]] std::vector<Command> emergencyCommands();
 /// `value`.

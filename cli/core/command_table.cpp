@@ -58,20 +58,20 @@ const std::vector<Command> &commandTable()
 {
     static const std::vector<Command> table = [] {
         std::vector<Command> all;
-        for (auto commands : {submitCommands(),      requestCommands(),      commentCommands(),
-                              emergencyCommands(),   revealCommands(),       secretCommands(),
-                              sessionCommands(),     userCommands(),         roleCommands(),
-                              tokenCommands(),       policyCommands(),       workflowCommands(),
-                              tenancyCommands(),     configCommands(),       adminCommands(),
-                              auditCommands(),       conformanceCommands(),  gitopsCommands(),
-                              doctorCommands(),      auditExportCommands(),  eventCommands(),
-                              kmsCommands(),         helpCommands(),         overviewCommands(),
-                              userSessionCommands(), secondFactorCommands(), scimTokenCommands(),
-                              valueCommands(),       storeCommands(),        reportCommands(),
-                              runCommands(),         trustCommands(),        lockCommands(),
-                              invitationCommands(),  protectCommands(),      coverageCommands(),
-                              copyCommands(),        deleteCommands(),       changeCommands(),
-                              readCommands()})
+        for (auto commands : {submitCommands(),    requestCommands(),     commentCommands(),
+                              remindCommands(),    emergencyCommands(),   revealCommands(),
+                              secretCommands(),    sessionCommands(),     userCommands(),
+                              roleCommands(),      tokenCommands(),       policyCommands(),
+                              workflowCommands(),  tenancyCommands(),     configCommands(),
+                              adminCommands(),     auditCommands(),       conformanceCommands(),
+                              gitopsCommands(),    doctorCommands(),      auditExportCommands(),
+                              eventCommands(),     kmsCommands(),         helpCommands(),
+                              overviewCommands(),  userSessionCommands(), secondFactorCommands(),
+                              scimTokenCommands(), valueCommands(),       storeCommands(),
+                              reportCommands(),    runCommands(),         trustCommands(),
+                              lockCommands(),      invitationCommands(),  protectCommands(),
+                              coverageCommands(),  copyCommands(),        deleteCommands(),
+                              changeCommands(),    readCommands()})
             std::move(commands.begin(), commands.end(), std::back_inserter(all));
         std::ranges::move(dailyCommands(all), std::back_inserter(all));
         std::ranges::for_each(all, addAliases);

@@ -72,7 +72,8 @@ void confirmOrder(const Invocation &given, const QStringList &lines, const QStri
                   const lock::Order &order)
 {
     const QString option = orderOption().name;
-    const bool asks = asksToSign(given);
+    // --yes doesn't skip this prompt.
+    const bool asks = !given.has(option) && canAsk();
     (asks ? print : printError)(lines.join(u'\n'));
     if (asks) {
         if (!askYesNo(summary + u" Sign?"_s, Usual::No))
@@ -131,11 +132,6 @@ void refuseOrderOption(const Invocation &given)
 {
     if (given.has(orderOption().name))
         stop(u"This request has no order, so nothing was sent."_s, exit_codes::refused);
-}
-
-bool asksToSign(const Invocation &given)
-{
-    return !given.has(orderOption().name) && canAsk();
 }
 
 void announceLocks(RequestDraft draft, const QStringList &secrets,

@@ -16,8 +16,6 @@ inline constexpr QStringView noOrderToCorrectText =
 [[nodiscard]] Option orderOption();
 /// Ends the command if --order is given. Use it for a request that has no order.
 void refuseOrderOption(const Invocation &given);
-/// Returns whether the user will be prompted before an order is signed. --yes doesn't skip that.
-[[nodiscard]] bool asksToSign(const Invocation &given);
 
 /// Prints which of the secrets are locked, and ends the command if an order can't be created for
 /// one of them. Call this before the user types a value. `outline` has placeholders for the values,

@@ -4,10 +4,11 @@
 #include "cli/core/object_commands.h"
 #include "cli/core/report.h"
 #include "cli/locks/own_orders.h"
-#include "cli/requests/decide/request_steps.h"
+#include "cli/requests/commands/request_steps.h"
 #include "cli/requests/view/set_scope.h"
 #include "cli/terminal/local_time.h"
 #include "cli/terminal/terminal_text.h"
+#include "cli/terminal/text_width.h"
 #include "shared/codec/json_writer.h"
 #include "shared/contract/routes.h"
 #include "shared/core/person_text.h"
@@ -137,7 +138,7 @@ void printComment(const api::Comment &comment)
                                         localTime(comment.createdAt))));
     // Prefix each line, so that the text can't imitate another person's comment.
     for (const QString &line : comment.text.split(u'\n'))
-        print(u"  | "_s + terminalSafe(line));
+        print(markedRows(u"  | "_s + terminalSafe(line), terminalWidth()).join(u'\n'));
 }
 
 bool printComments(Session &session, const QString &requestId)

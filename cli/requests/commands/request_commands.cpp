@@ -1,4 +1,5 @@
 #include "cli/core/command_groups.h"
+#include "cli/core/confirmation.h"
 #include "cli/core/listing.h"
 #include "cli/core/object_commands.h"
 #include "cli/core/parsed_object.h"
@@ -6,9 +7,8 @@
 #include "cli/locks/order_view.h"
 #include "cli/locks/own_orders.h"
 #include "cli/requests/commands/comment_commands.h"
-#include "cli/requests/decide/request_steps.h"
-#include "cli/requests/decide/vote_questions.h"
-#include "cli/requests/decide/voting_commands.h"
+#include "cli/requests/commands/request_steps.h"
+#include "cli/requests/decide/decision_commands.h"
 #include "cli/requests/view/inbox_view.h"
 #include "cli/requests/view/key_view.h"
 #include "cli/requests/view/request_view.h"
@@ -25,6 +25,7 @@
 #include "shared/core/uuid_text.h"
 #include "shared/model/request_warning.h"
 
+#include <algorithm>
 #include <utility>
 
 #include <QJsonArray>
@@ -146,6 +147,17 @@ void printCorrection(const api::Correction &correction)
         printComment(comment);
 }
 
+void printColleagueComments(const std::vector<api::AccessRequest> &members)
+{
+    for (const api::AccessRequest &member : members) {
+        if (member.colleagueComments.empty())
+            continue;
+        printConfirmation({u"Comments on %1"_s.arg(terminalSafe(member.shownName()))}, true);
+        std::ranges::for_each(member.colleagueComments, printComment);
+        print({});
+    }
+}
+
 int showOneRequest(Session &session, const Invocation &given)
 {
     session.requireLogin();
@@ -167,10 +179,9 @@ int showOneRequest(Session &session, const Invocation &given)
     if (request.set && !isForPrograms(session)) {
         VisibleSet set = session.orStop(fetchSet(session, request));
         printSet(set);
-        // This request's own comments and value problems follow its fields.
+        // This request's own comments follow its fields.
         std::erase_if(set.members, [&](const api::AccessRequest &each) { return each.id == id; });
-        if (const QStringList lines = objectionLinesByMember(set.members); !lines.isEmpty())
-            printConfirmation(lines + QStringList{QString()}, true);
+        printColleagueComments(set.members);
     }
     (void)showRequest(session, request);
     if (!isForPrograms(session) && request.commentCount > 0) {

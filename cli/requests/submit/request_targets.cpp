@@ -365,7 +365,7 @@ int submitEach(Session &session, const Invocation &given, RequestTargets targets
     if (given.has(u"--also"_s)) {
         RequestSeries series(session, u"requested"_s);
         for (const RequestTarget &target : targets)
-            series.send({}, target.name, [&] { return sendTarget(send, target); });
+            series.send(target.name, [&] { return sendTarget(send, target); });
         return series.end();
     }
     RequestTarget &only = targets.front();

@@ -1,7 +1,6 @@
 #include "cli/requests/view/key_view.h"
 
 #include "cli/core/own_permissions.h"
-#include "cli/locks/own_orders.h"
 #include "cli/terminal/table.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/provider_types.h"
@@ -38,21 +37,6 @@ bool pausesForKeys(const QDeadlineTimer &end)
 {
     constexpr std::chrono::milliseconds keysInterval(200);
     return !end.hasExpired() && client::pauseFor(keysInterval, {});
-}
-
-bool awaitsReportedKeys(const api::AccessRequest &request)
-{
-    return request.isPending() && request.keyChanges && request.keyChanges->isRefreshing &&
-           !request.keyChanges->knownAt;
-}
-
-api::AccessRequest withReportedKeys(Session &session, api::AccessRequest request,
-                                    const QDeadlineTimer &end)
-{
-    const QUuid id = request.id;
-    while (awaitsReportedKeys(request) && pausesForKeys(end))
-        request = session.orStop(fetchRequest(session, id));
-    return request;
 }
 
 QStringList alignedLines(const std::vector<QStringList> &rows)

@@ -21,15 +21,6 @@ inline constexpr std::chrono::seconds maxWaitForKeys{3};
 /// passed.
 [[nodiscard]] bool pausesForKeys(const QDeadlineTimer &end);
 
-/// True while an agent is being asked for the keys of a pending request's secret.
-[[nodiscard]] bool awaitsReportedKeys(const api::AccessRequest &request);
-
-/// Waits until an agent has reported the keys of a pending request's secret, or until `end`, and
-/// returns the updated request. This lets the warning about a misspelled key appear before the
-/// vote.
-[[nodiscard]] api::AccessRequest withReportedKeys(Session &session, api::AccessRequest request,
-                                                  const QDeadlineTimer &end);
-
 /// Returns terminal-safe lines with aligned columns. Nothing is truncated, because every character
 /// of a key matters.
 [[nodiscard]] QStringList alignedLines(const std::vector<QStringList> &rows);

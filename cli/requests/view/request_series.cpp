@@ -35,77 +35,94 @@ QString nameOfRow(const QJsonObject &row)
 
 } // namespace
 
-QString secretInSeries(const Session &session, const api::AccessRequest &request)
-{
-    return isForPrograms(session) ? request.effectiveRef : request.shownName();
-}
-
-void RequestSeries::send(const QString &id, const QString &secret, const Call &call)
+void RequestSeries::send(const QString &secret, const Call &call)
 {
     if (m_isOver) {
-        const QJsonObject row = seriesRow(id, secret, u"not_sent"_s);
+        const QJsonObject row = seriesRow({}, secret, u"not_sent"_s);
         printError(u"Not sent: "_s + nameOfRow(row));
         return m_rows.append(row);
     }
     const auto response = call();
     if (!response)
-        return fail(seriesRow(id, secret, u"failed"_s), response.error());
-    ++m_successes;
-    QJsonObject row = seriesRow(core::toText(response->id), secret, m_done);
-    row.insert(u"request"_s, response->source);
+        return fail({seriesRow({}, secret, u"failed"_s)}, response.error());
+    succeed(seriesRow(core::toText(response->id), secret, m_done), *response);
+    if (isForPrograms(m_session))
+        return warnOfKeys(*response);
+    printIndented(keyLinesOf(*response));
+    for (const QString &warning : api::warningLines(*response))
+        print(u"  warning: "_s + terminalSafe(warning));
+}
+
+void RequestSeries::addDecided(const api::AccessRequest &request)
+{
+    succeed(rowOf(request, m_done), request);
+}
+
+void RequestSeries::addRefused(const std::vector<api::AccessRequest> &requests,
+                               const client::ApiError &error)
+{
+    QList<QJsonObject> rows;
+    for (const api::AccessRequest &request : requests)
+        rows.append(rowOf(request, u"failed"_s));
+    fail(rows, error);
+}
+
+void RequestSeries::leaveOut(const api::AccessRequest &request, const QString &why)
+{
+    QJsonObject row = rowOf(request, u"not_sent"_s);
+    row.insert(u"detail"_s, why);
+    printError(u"Skipped: %1. %2"_s.arg(nameOfRow(row), terminalSafe(why)));
     m_rows.append(row);
-    if (const int code = showExecution(m_session, *response); m_exitCode == exit_codes::done)
-        m_exitCode = code;
+    keepFirstFailure(exit_codes::conflict);
+}
+
+/// Refers to the secret by name at a terminal, and by path in piped or JSON output.
+QJsonObject RequestSeries::rowOf(const api::AccessRequest &request, const QString &result) const
+{
+    return seriesRow(core::toText(request.id),
+                     isForPrograms(m_session) ? request.effectiveRef : request.shownName(), result);
+}
+
+void RequestSeries::succeed(QJsonObject row, const api::AccessRequest &request)
+{
+    ++m_successes;
+    row.insert(u"request"_s, request.source);
+    m_rows.append(row);
+    keepFirstFailure(showExecution(m_session, request));
     // A review may be about a request that failed long ago.
-    if (const int code = m_done == "reviewed"_L1 ? exit_codes::done : reportFailure(*response);
-        m_exitCode == exit_codes::done)
-        m_exitCode = code;
-    if (isForPrograms(m_session)) {
-        if (id.isEmpty())
-            warnOfKeys(*response);
-        return;
-    }
-    if (!m_printsSuccesses)
-        return;
-    print(u"Request "_s + requestTitle(*response));
-    print(u"  "_s + stateText(*response));
-    // Only show keys and warnings for new requests, because a voter has already seen them.
-    if (id.isEmpty()) {
-        printIndented(keyLinesOf(*response));
-        for (const QString &warning : api::warningLines(*response))
-            print(u"  warning: "_s + terminalSafe(warning));
+    if (m_done != "reviewed"_L1)
+        keepFirstFailure(reportFailure(request));
+    if (m_printsSuccesses && !isForPrograms(m_session))
+        print(u"Request %1\n  %2"_s.arg(requestTitle(request), stateText(request)));
+}
+
+void RequestSeries::fail(const QList<QJsonObject> &rows, const client::ApiError &error)
+{
+    const bool isInDoubt = client::mayHaveWorked(error);
+    QString names = nameOfRow(rows.first());
+    if (rows.size() > 1)
+        names += u" and %1 more"_s.arg(rows.size() - 1);
+    const QString id = rows.first().value(u"id").toString();
+    printError(isInDoubt ? u"May have been %1: %2. To check: sbctl request %3"_s.arg(
+                               m_done, names,
+                               id.isEmpty() ? u"list"_s : QString(u"show "_s + shortenedId(id)))
+                         : u"Not %1: %2"_s.arg(m_done, names));
+    keepFirstFailure(m_session.reportCause(error));
+    m_isOver = client::endsSeries(error);
+    for (QJsonObject row : rows) {
+        if (isInDoubt)
+            row.insert(u"result"_s, u"unknown"_s);
+        if (!error.codeName.isEmpty())
+            row.insert(u"error"_s, error.codeName);
+        row.insert(u"detail"_s, core::textOf(error.error));
+        m_rows.append(row);
     }
 }
 
-void RequestSeries::fail(QJsonObject row, const client::ApiError &error)
+void RequestSeries::keepFirstFailure(int exitCode)
 {
-    if (client::mayHaveWorked(error)) {
-        row.insert(u"result"_s, u"unknown"_s);
-        const QString id = row.value(u"id").toString();
-        printError(u"May have been %1: %2. To check: sbctl request %3"_s.arg(
-            m_done, nameOfRow(row), id.isEmpty() ? u"list"_s : u"show "_s + shortenedId(id)));
-    } else {
-        printError(u"Not %1: %2"_s.arg(m_done, nameOfRow(row)));
-    }
-    const int exitCode = m_session.reportCause(error);
     if (m_exitCode == exit_codes::done)
         m_exitCode = exitCode;
-    m_hasFailedCall = true;
-    m_isOver = client::endsSeries(error);
-    if (!error.codeName.isEmpty())
-        row.insert(u"error"_s, error.codeName);
-    row.insert(u"detail"_s, core::textOf(error.error));
-    m_rows.append(row);
-}
-
-void RequestSeries::leaveOut(const QString &id, const QString &secret, const QString &why)
-{
-    QJsonObject row = seriesRow(id, secret, u"not_sent"_s);
-    row.insert(u"detail"_s, why);
-    printError(u"Skipped: %1. %2"_s.arg(nameOfRow(row), why));
-    m_rows.append(row);
-    if (m_exitCode == exit_codes::done)
-        m_exitCode = exit_codes::conflict;
 }
 
 int RequestSeries::end()

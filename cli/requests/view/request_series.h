@@ -1,4 +1,4 @@
-// Sends several votes or new requests in one command. Each is a separate call with its own result.
+// Reports on several new or decided requests in one command, with a result for each.
 #pragma once
 
 #include "cli/core/session.h"
@@ -11,10 +11,6 @@
 
 namespace sb::cli {
 
-/// Returns how to refer to the request's secret in a series: by name at a terminal, and by path in
-/// piped or JSON output.
-[[nodiscard]] QString secretInSeries(const Session &session, const api::AccessRequest &request);
-
 class RequestSeries
 {
 public:
@@ -26,18 +22,21 @@ public:
     /// Suppresses success messages. Used for sets, whose members were just listed.
     void printOnlyFailures() { m_printsSuccesses = false; }
 
-    [[nodiscard]] bool hasFailedCall() const { return m_hasFailedCall; }
-
-    /// Runs `call`, unless an earlier failure showed that it can't succeed. `id` is empty for a new
-    /// request.
-    void send(const QString &id, const QString &secret, const Call &call);
-    /// Records a request that is skipped because it's in the wrong state.
-    void leaveOut(const QString &id, const QString &secret, const QString &why);
+    /// Submits a request with `call`, unless an earlier failure showed that it can't succeed.
+    void send(const QString &secret, const Call &call);
+    void addDecided(const api::AccessRequest &request);
+    /// Records that the call to decide these requests failed.
+    void addRefused(const std::vector<api::AccessRequest> &requests, const client::ApiError &error);
+    /// Records a request that wasn't part of the decision.
+    void leaveOut(const api::AccessRequest &request, const QString &why);
     /// Prints the summary. Returns the exit code of the first failure, or `done`.
     [[nodiscard]] int end();
 
 private:
-    void fail(QJsonObject row, const client::ApiError &error);
+    [[nodiscard]] QJsonObject rowOf(const api::AccessRequest &request, const QString &result) const;
+    void succeed(QJsonObject row, const api::AccessRequest &request);
+    void fail(const QList<QJsonObject> &rows, const client::ApiError &error);
+    void keepFirstFailure(int exitCode);
 
     Session &m_session;
     QString m_done;
@@ -45,7 +44,6 @@ private:
     int m_successes = 0;
     int m_exitCode = exit_codes::done;
     bool m_isOver = false;
-    bool m_hasFailedCall = false;
     bool m_printsSuccesses = true;
 };
 

@@ -303,6 +303,38 @@ QString titleWithin(const AccessRequest &unverified, int cells)
         keys.isEmpty() ? u"all values"_s : cutAtEnd(terminalSafe(keys), cells), name);
 }
 
+/// Describes the request's store, for example as `vault, eu, mount kv`.
+QString storeText(const AccessRequest &request)
+{
+    QStringList parts{request.targetProviderType, request.clusterName.value_or(QString()),
+                      request.kvMount ? u"mount "_s + *request.kvMount : QString()};
+    parts.removeAll(QString());
+    return parts.join(u", "_s);
+}
+
+/// Describes anything unusual about the requester or the secret, for the approver.
+QString historyText(const AccessRequest &request)
+{
+    const core::Timestamp now = core::SystemClock().now();
+    return api::historyText(request, [&](core::Timestamp time) { return relativeTime(time, now); });
+}
+
+/// Returns what an undo or a restore does, unless the states of its keys already say so.
+QString undoEffectText(const AccessRequest &request)
+{
+    return hasKeyStates(request) && !request.restoresSecret ? QString() : api::undoText(request);
+}
+
+/// Returns `shop/prod` for a `target_scope`, or only `prod` if the reader can't see the project's
+/// name.
+QString fullEnvironmentName(Session &session, const QJsonValue &scope)
+{
+    const QString name = scope[u"environment"].toString();
+    const QString id = scope[u"project_id"].toString();
+    const QString project = id.isEmpty() ? id : ObjectNames(session).nameOf(u"project"_s, id);
+    return project.isEmpty() || name.isEmpty() ? project + name : project + u'/' + name;
+}
+
 QJsonObject requestForPeople(Session &session, const AccessRequest &request)
 {
     const core::Timestamp now = core::SystemClock().now();
@@ -393,33 +425,6 @@ QString statusText(const AccessRequest &request)
     if (request.accessSeconds && api::hasRunningAccess(request, now))
         return api::accessLeftText(request, now) + u" left"_s;
     return request.isReadyToReveal() ? u"ready to reveal"_s : request.status.text();
-}
-
-QString storeText(const AccessRequest &request)
-{
-    QStringList parts{request.targetProviderType, request.clusterName.value_or(QString()),
-                      request.kvMount ? u"mount "_s + *request.kvMount : QString()};
-    parts.removeAll(QString());
-    return parts.join(u", "_s);
-}
-
-QString historyText(const AccessRequest &request)
-{
-    const core::Timestamp now = core::SystemClock().now();
-    return api::historyText(request, [&](core::Timestamp time) { return relativeTime(time, now); });
-}
-
-QString undoEffectText(const AccessRequest &request)
-{
-    return hasKeyStates(request) && !request.restoresSecret ? QString() : api::undoText(request);
-}
-
-QString fullEnvironmentName(Session &session, const QJsonValue &scope)
-{
-    const QString name = scope[u"environment"].toString();
-    const QString id = scope[u"project_id"].toString();
-    const QString project = id.isEmpty() ? id : ObjectNames(session).nameOf(u"project"_s, id);
-    return project.isEmpty() || name.isEmpty() ? project + name : project + u'/' + name;
 }
 
 QString requestTitle(const AccessRequest &request)

@@ -17,15 +17,6 @@ namespace sb::cli {
 /// Returns the status, or something more informative: `undone`, `ready to reveal`, or an access's
 /// remaining time.
 [[nodiscard]] QString statusText(const api::AccessRequest &request);
-/// Describes the request's store, for example as `vault, eu, mount kv`.
-[[nodiscard]] QString storeText(const api::AccessRequest &request);
-/// Describes anything unusual about the requester or the secret, for the approver.
-[[nodiscard]] QString historyText(const api::AccessRequest &request);
-/// Returns what an undo or a restore does, unless the states of its keys already say so.
-[[nodiscard]] QString undoEffectText(const api::AccessRequest &request);
-/// Returns `shop/prod` for a `target_scope`, or only `prod` if the reader can't see the project's
-/// name.
-[[nodiscard]] QString fullEnvironmentName(Session &session, const QJsonValue &scope);
 
 /// Returns a title such as `1f0c9a77: change PASSWORD in shop/db`.
 [[nodiscard]] QString requestTitle(const api::AccessRequest &request);

@@ -121,11 +121,7 @@ void noteOtherMembers(const Session &session, const AccessRequest &request, cons
     // The command itself has succeeded, so a failure here must not end it.
     const auto set = fetchSet(session, request);
     if (!set) {
-        // A request without an ID stands for the whole set.
-        if (request.id.isNull())
-            printNote(u"Could not check whether other requests in this set need attention."_s);
-        else
-            noteSingleMember(request);
+        noteSingleMember(request);
         return;
     }
     QStringList lines;

@@ -120,22 +120,27 @@ private Q_SLOTS:
         QFETCH(QStringList, words);
         std::atomic<int> calls = 0;
         const ScriptedHttpServer server([&](const ScriptedRequest &asked) {
-            // Before an approval, sbctl reads the warnings.
             if (asked.method == "GET")
                 return ScriptedResponse{.body = request};
+            if (asked.target.endsWith("/decisions/preview"))
+                return ScriptedResponse{.body = R"({"token":"t","items":[{"request":)" + request +
+                                                "}]}"};
             const int call = ++calls;
             if (call == 1)
                 return ScriptedResponse{.cut = true};
-            return call == 2
-                       ? ScriptedResponse{.status = 503, .body = "{}"}
-                       : ScriptedResponse{.status = asked.target.endsWith("/approve") ? 200 : 201,
-                                          .body = request};
+            if (call == 2)
+                return ScriptedResponse{.status = 503, .body = "{}"};
+            return asked.target.endsWith("/decisions")
+                       ? ScriptedResponse{.body = '[' + request + ']'}
+                       : ScriptedResponse{.status = 201, .body = request};
         });
         const Run done = run(server, words);
         QVERIFY2(done.exitCode == 0, done.error.constData());
         // All attempts use one idempotency key, whatever the first reply was.
         auto all = server.requests();
-        std::erase_if(all, [](const ScriptedRequest &each) { return each.method == "GET"; });
+        std::erase_if(all, [](const ScriptedRequest &each) {
+            return each.method == "GET" || each.target.endsWith("/decisions/preview");
+        });
         QVERIFY(all.size() >= 3);
         QVERIFY(!all[0].header("idempotency-key").isEmpty());
         for (const ScriptedRequest &each : all) {

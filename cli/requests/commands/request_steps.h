@@ -2,13 +2,11 @@
 #pragma once
 
 #include "cli/core/object_commands.h"
-#include "cli/requests/decide/set_decision.h"
 #include "cli/requests/view/request_view.h"
-#include "shared/lock/order_rules.h"
 
 namespace sb::cli {
 
-/// A call that adds something to a request, such as a vote. It is safe to repeat.
+/// A call that adds something to a request, such as a comment. It is safe to repeat.
 struct RequestStep
 {
     QString word = {};
@@ -23,14 +21,7 @@ struct RequestStep
     /// Human-readable result.
     QString successMessage = {};
     int (*show)(Session &, const QJsonValue &response, const QString &message) = showDecided;
-    /// Set instead of `route` for an approval, which also signs a locked secret's order in this
-    /// role.
-    std::optional<lock::Role> approvesAs = {};
-    /// Set if the step can cover a whole set, as every approval can.
-    std::optional<SetStep> ofSet = {};
     Finder find = finderOf(requestRoutes);
-
-    [[nodiscard]] QString textIn(const Invocation &given) const;
 };
 
 [[nodiscard]] Command takingStep(const RequestStep &step);
