@@ -75,7 +75,7 @@ class Life(LockedTest):
         self.check(site.attempt("approver", f"request approve {short} --yes"), 2, f"ID: {id_of(request['order'])}")
         self.check(site.attempt("approver", f"request approve {short} --order {id_of(request['order'])[:32]}"), 1, "Nothing was signed")
         self.check(site.at_terminal("approver", f"request approve {short}", ("Sign? [y/N]", "\n")), 1, "Nothing was signed")
-        self.assertEqual(site.sent("/approve"), [])
+        self.assertEqual(site.sent("/decisions"), [])
         self.check(site.at_terminal("approver", f"request approve {short}", ("Sign? [y/N]", "y\n")), 0,
                    "Change PASSWORD and TOKEN, and remove OLD from file prod/db for developer@")
         self.check(site.at_terminal("developer", f"request watch {short}"), 0, CONFIRMED)
@@ -84,7 +84,7 @@ class Life(LockedTest):
         self.assertEqual((len(stored.pop("TOKEN")), stored), (32, {"PASSWORD": CANARY, "USER": "shop"}))
         self.check_canary_is_unseen()
         self.check_signature("developer", "request", request["order"], site.sent("/signed")[0]["signature"])
-        self.check_signature("approver", "approve", request["order"], site.sent("/approve")[0]["signature"])
+        self.check_signature("approver", "approve", request["order"], site.sent("/decisions")[0]["signature"])
         self.check(site.attempt("developer", f"secret show {request['secret_id']}"), 0, "Locked. The agent")
         self.check(site.attempt("admin", f"secret show {request['secret_id']}"), 0, "Locked, according to the server.")
 
@@ -120,7 +120,7 @@ class Life(LockedTest):
         site.sbctl("approver", "request", "emergency", second["id"], "--reason", "down", "--order", id_of(second["order"]))
         self.check(site.attempt("developer", f"request watch {second['id']} -o json"), 0, CONFIRMED)
         self.assertEqual((site.secret("prod/fix")["A"], len(site.secret("prod/fix")["B"])), (CANARY, 32))
-        self.check_signature("approver", "emergency", second["order"], site.sent("/emergency")[0]["signature"])
+        self.check_signature("approver", "emergency", second["order"], site.sent("/decisions")[0]["signature"])
         self.check_canary_is_unseen()
 
     def test_a_signed_vote_is_sent_again_after_a_new_warning(self):
@@ -131,16 +131,16 @@ class Life(LockedTest):
             return "y\n"
         run = site.at_terminal("approver", f"request approve {request['id']}", ("Sign?", compete_and_agree), ("anyway?", "y\n"))
         self.check(run, 0, "New warning")
-        refused, accepted = site.sent("/approve")
+        refused, accepted = site.sent("/decisions")
         self.assertEqual(refused["signature"], accepted["signature"])
-        self.assertIn("other_request_waits", accepted["seen_warnings"])
+        self.assertNotEqual(refused["seen"], accepted["seen"])
 
     def test_a_comment_needs_confirmation_even_with_order_option(self):
         request = site.request("patch file prod/objected --generate A")
         site.sbctl("admin", "request", "comment", request["id"], "--text", "Wait")
         run = site.at_terminal("approver", f"request approve {request['id']} --order {id_of(request['order'])}", ("anyway?", "n\n"))
-        self.check(run, 1, "“Wait”")
-        self.assertEqual(site.sent("/approve"), [])
+        self.check(run, 1, "| Wait")
+        self.assertEqual(site.sent("/decisions"), [])
 
     def test_several_secrets_need_separate_orders_and_votes(self):
         rows = site.request("patch file prod/one --also prod/two --value-stdin A", CANARY)
@@ -416,7 +416,7 @@ class DishonestRequester(LockedTest):
         ids = [site.sbctl_json("developer", "request", "read", "file", f"dev/shop/{name}", "--justification", why)["id"]
                for name, why in (("hidden", "look"), ("long", "a" + " " * 1900 + "b"), ("last", "a" + "." * 1900))]
         screen = self.screen_of_approval(*ids)
-        self.assertIn(f"{ids[0][:8]}: read all values in dev/shop/hidden", screen)
+        self.assertRegex("\n".join(screen), f"(?m)^  {ids[0][:8]}  read .* dev/shop/hidden ")
         self.assertEqual([row for row in screen if row.startswith(".")], [])
 
     def test_the_note_for_colleague_is_shown_before_secret_name(self):
@@ -443,6 +443,8 @@ class DishonestServer(LockedTest):
 
     def lie_about(self, request, lie):
         site.proxy.lies[f"GET /requests/{request['id']}"] = lie
+        site.proxy.lies["POST /decisions/preview"] = lambda preview: preview | {"items": [
+            item | {"request": lie(item["request"])} if item["request"]["id"] == request["id"] else item for item in preview["items"]]}
 
     def test_value_is_sealed_even_if_server_claims_secret_is_unlocked(self):
         site.proxy.lies["/preview"] = lambda preview: preview | {"is_locked": False}
@@ -529,7 +531,7 @@ class DishonestServer(LockedTest):
         other = site.request("patch file prod/other --generate A")
         self.lie_about(self.open, lambda _: other)
         self.check(site.attempt("approver", f"request approve {self.open['id']} --order {id_of(self.open['order'])}"), 1, "Nothing was signed")
-        self.assertEqual(site.sent("/approve"), [])
+        self.assertEqual(site.sent("/decisions"), [])
 
     def test_shown_order_is_signed_despite_swap_during_prompt(self):
         shown = site.request("patch file prod/shown --generate A")
@@ -545,7 +547,7 @@ class DishonestServer(LockedTest):
         for step in ("approve", "emergency --reason down"):
             self.check(site.attempt("approver", f"request {step} {self.open['id']} --order {id_of(self.open['order'])}"), 1,
                        "does not match its")
-        self.assertEqual(site.sent("/approve") + site.sent("/emergency"), [])
+        self.assertEqual(site.sent("/decisions"), [])
         self.check(site.attempt("approver", f"request show {self.open['id']}"), 0,
                    "Order (not verified)\n  Reason: rotation\n  Change A in file prod/db")
 
@@ -557,7 +559,7 @@ class DishonestServer(LockedTest):
             self.lie_about(request, lambda response: response | fields)
             self.check(site.attempt("approver", f"request approve {request['id']} --order {id_of(request['order'])}"), 1,
                        f"(mismatched {part})")
-        self.assertEqual(site.sent("/approve"), [])
+        self.assertEqual(site.sent("/decisions"), [])
 
     def test_correction_uses_saved_order_instead_of_tampered_request(self):
         first = site.request("patch file prod/first --value-stdin A", "wrong")
@@ -613,7 +615,7 @@ class DishonestServer(LockedTest):
 
         def object_and_agree():
             site.sbctl("admin", "request", "comment", first, "--text", "Wait")
-            site.proxy.failures[f"GET /requests/{first}"] = 503
+            site.proxy.failures["POST /decisions/preview"] = 503
             return "y\n"
         run = site.at_terminal("approver", f"approve {first} {second}", ("[y/N]", object_and_agree))
         self.assertNotIn("May have been", run.out)

@@ -14,7 +14,6 @@ using api::DecisionAction;
 
 namespace {
 
-const QString requestWord = u"request"_s;
 const QString noVote = u"No vote was cast."_s;
 
 struct DecisionCommand
@@ -83,7 +82,7 @@ int runDecision(Session &session, const Invocation &given, const DecisionCommand
     if (decision.isForSeveral)
         checkOptionsForSeveral(given);
     session.requireLogin();
-    for (const QString &text : QStringList{given.argument(requestWord)} + given.further)
+    for (const QString &text : QStringList{given.argument(u"request"_s)} + given.further)
         decision.ids.append(idOfRequest(session, decision, text));
     decision.ids.removeDuplicates();
     return decide(session, given, std::move(decision));
@@ -106,8 +105,8 @@ Command deciding(const DecisionCommand &command)
              ? u"Complete every review in the request's set that you can"_s
              : u"Include the rest of the request's set (the default in a terminal, without --yes)"_s});
     options.push_back(withoutQuestionOption());
-    return {.words = {requestWord, command.word},
-            .positionals = {requestWord},
+    return {.words = {u"request"_s, command.word},
+            .positionals = {u"request"_s},
             .options = std::move(options),
             .help = command.help,
             .examples =
