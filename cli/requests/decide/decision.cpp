@@ -9,6 +9,14 @@ namespace sb::cli {
 
 using api::DecisionAction;
 
+QStringList idsOf(const std::vector<api::AccessRequest> &requests)
+{
+    QStringList ids;
+    for (const api::AccessRequest &request : requests)
+        ids.append(core::toText(request.id));
+    return ids;
+}
+
 bool Decision::isApproval() const
 {
     return action == DecisionAction::Approve || action == DecisionAction::Emergency;

@@ -11,6 +11,8 @@ inline const QString wholeSetFlag = QStringLiteral("--set");
 inline const QString similarFlag = QStringLiteral("--alike");
 inline const QString deleteFlag = QStringLiteral("--delete");
 
+[[nodiscard]] QStringList idsOf(const std::vector<api::AccessRequest> &requests);
+
 /// How sbctl talks about an action.
 struct DecisionWords
 {

@@ -67,7 +67,10 @@ QString idOfRequest(Session &session, const Decision &decision, const QString &t
                             : std::nullopt;
     if (member && (member->isPatch() || decision.include == api::Inclusion::Set))
         return core::toText(member->id);
-    return core::toText(QUuid(lookUpId(session, requestRoutes, text)));
+    const QUuid id(lookUpId(session, requestRoutes, text));
+    const bool isOneReview =
+        decision.action == DecisionAction::Review && decision.include == api::Inclusion::None;
+    return core::toText(isOneReview ? currentMemberId(session, id) : id);
 }
 
 int runDecision(Session &session, const Invocation &given, const DecisionCommand &command)

@@ -17,6 +17,12 @@ using api::DecisionAction;
 
 namespace {
 
+[[noreturn]] void stopAtEmptyPreview(const Decision &decision)
+{
+    stop(u"The server's preview doesn't list the request. "_s + decision.words.outcome,
+         exit_codes::unavailable);
+}
+
 client::ApiResult<api::DecisionPreview> tryPreview(const Session &session, const Decision &decision,
                                                    const QString &seen)
 {
@@ -25,9 +31,16 @@ client::ApiResult<api::DecisionPreview> tryPreview(const Session &session, const
                                                                         .include = decision.include,
                                                                         .seen = seen});
     if (preview && preview->items.empty())
-        stop(u"The server's preview lists no requests. "_s + decision.words.outcome,
-             exit_codes::unavailable);
+        stopAtEmptyPreview(decision);
     return preview;
+}
+
+/// True while an agent is being asked for keys that it has never reported.
+bool awaitsKeys(const api::DecisionPreview &preview)
+{
+    return preview.isRefreshing && std::ranges::any_of(preview.items, [](const auto &item) {
+               return !item.request.keyChanges.value_or(api::KeyChanges()).knownAt;
+           });
 }
 
 /// Waits briefly for an agent to report the secrets' keys, so that a warning about a misspelled key
@@ -39,10 +52,25 @@ api::DecisionPreview firstPreview(const Session &session, const Decision &decisi
         auto preview = tryPreview(session, decision, {});
         if (!preview && preview.error().status == 422 && decision.isForSeveral)
             stop(terminalSafe(preview.error().error.message) + u' ' + decision.words.outcome);
-        if (!preview || !preview->isRefreshing || !decision.isApproval() || end.hasExpired())
+        if (!preview || !decision.isApproval() || !awaitsKeys(*preview) || end.hasExpired())
             return session.orStop(std::move(preview));
         (void)client::pauseFor(std::min(pause, std::chrono::milliseconds(end.remainingTime())), {});
     }
+}
+
+/// Ending one change ends its whole set. But apart from the set's own ID, a request that can't be
+/// ended itself, such as one that was corrected, doesn't stand for the others in a script.
+void dropOthersIfNamedHaveEnded(Decision &decision)
+{
+    const AccessRequest &request = decision.mainRequest();
+    if (!decision.isEnding() || !decision.isAllOrNone() || decision.isNamed(request) ||
+        decision.include != api::Inclusion::None ||
+        decision.ids == QStringList{core::toText(request.set.value().id)})
+        return;
+    std::erase_if(decision.preview.items,
+                  [&](const api::DecisionItem &item) { return !decision.isNamed(item.request); });
+    if (decision.preview.items.empty())
+        stopAtEmptyPreview(decision);
 }
 
 /// Ends the command if it would approve more than its options say, or without showing it.
@@ -96,8 +124,7 @@ bool fetchNews(const Session &session, const Invocation &given, Decision &decisi
     // comment again, and may propose others.
     if (decision.include == api::Inclusion::Similar && !decision.mainRequest().set) {
         decision.include = api::Inclusion::None;
-        for (const AccessRequest &request : decision.decidable())
-            decision.ids.append(core::toText(request.id));
+        decision.ids += idsOf(decision.decidable());
         decision.ids.removeDuplicates();
     }
     auto preview = tryPreview(session, decision, decision.preview.token);
@@ -113,9 +140,8 @@ bool fetchNews(const Session &session, const Invocation &given, Decision &decisi
 api::DecisionInput inputFor(const Invocation &given, const Decision &decision,
                             const std::vector<AccessRequest> &selected)
 {
-    api::DecisionInput input{.action = decision.action, .text = decision.text};
-    for (const AccessRequest &request : selected)
-        input.requestIds.append(core::toText(request.id));
+    api::DecisionInput input{
+        .action = decision.action, .requestIds = idsOf(selected), .text = decision.text};
     if (!given.has(confirmOption) && !decision.isEnding())
         input.seen = decision.preview.token;
     // The server only accepts the approval of a delete if the client showed it as one.
@@ -129,10 +155,9 @@ api::DecisionInput inputFor(const Invocation &given, const Decision &decision,
 int decide(Session &session, const Invocation &given, Decision decision)
 {
     decision.preview = firstPreview(session, decision);
+    dropOthersIfNamedHaveEnded(decision);
     const bool isPossible = !decision.decidable().empty();
-    const bool coversNamed = isPossible && (decision.include != api::Inclusion::None ||
-                                            decision.isNamed(decision.mainRequest()));
-    if (decision.isForSeveral && !coversNamed)
+    if (!isPossible && decision.isForSeveral)
         return showResult(session, decision, {}, {});
     if (const auto &set = decision.mainRequest().set;
         set && !decision.isList() && decision.action != DecisionAction::Review)

@@ -54,6 +54,17 @@ std::vector<OptInGroup> optInGroupsOf(const api::DecisionPreview &preview)
     return groups;
 }
 
+/// Leaves out the concerns that are only about these requests.
+Concerns exceptAbout(Concerns concerns, const QStringList &ids)
+{
+    std::erase_if(concerns, [&](const DecisionConcern &concern) {
+        return !concern.requestIds.isEmpty() &&
+               std::ranges::all_of(concern.requestIds,
+                                   [&](const QString &id) { return ids.contains(id); });
+    });
+    return concerns;
+}
+
 /// Returns the first few names, so that a question stays short.
 QString namesOf(const Requests &requests)
 {
@@ -227,25 +238,26 @@ Requests DecisionPrompt::confirmList()
     const std::size_t listed = selected.size();
     if (groups.size() == 1 && groups.front().requests.size() == listed)
         groups.clear();
-    Concerns unasked = m_preview.concerns;
+    QStringList askedIds;
+    QStringList declinedIds;
     for (const OptInGroup &group : groups) {
         prepareQuestion(group.concerns);
         const QString question =
             u"Include %1%2?"_s.arg(namesOf(group.requests), despiteText(group.concerns));
+        askedIds += idsOf(group.requests);
         if (!isAccepted(m_given, confirmationOf(question)))
-            std::erase_if(selected, [&](const AccessRequest &request) {
-                return std::ranges::contains(group.requests, request.id, &AccessRequest::id);
-            });
-        std::erase_if(unasked, [&](const DecisionConcern &concern) {
-            return std::ranges::contains(group.concerns, concern);
-        });
+            declinedIds += idsOf(group.requests);
     }
+    std::erase_if(selected, [&](const AccessRequest &request) {
+        return declinedIds.contains(core::toText(request.id));
+    });
     if (selected.empty())
         stop(m_decision.words.outcome, exit_codes::refused);
     if (selected.size() < listed)
         showText(m_preview.partialEffectText);
-    prepareQuestion(unasked);
-    confirm(m_given, confirmationOf(listQuestion(selected.size()) + despiteText(unasked) + u'?'));
+    prepareQuestion(exceptAbout(m_preview.concerns, declinedIds));
+    const QString despite = despiteText(exceptAbout(m_preview.concerns, askedIds));
+    confirm(m_given, confirmationOf(listQuestion(selected.size()) + despite + u'?'));
     return selected;
 }
 

@@ -66,20 +66,34 @@ private:
     QStringList m_rows;
 };
 
+/// Returns tags such as `[comment]` for the concerns that not every request has, because their
+/// headings only name the first few secrets.
+QString tagsOf(const AccessRequest &request, const Concerns &concerns)
+{
+    QStringList tags;
+    for (const DecisionConcern &concern : concerns) {
+        if (!concern.subject.isEmpty() && levelOf(concern) != Concern::None &&
+            concern.requestIds.contains(core::toText(request.id)))
+            tags.append(u" [%1]"_s.arg(terminalSafe(concern.kind).replace(u'_', u' ')));
+    }
+    tags.removeDuplicates();
+    return tags.join(QString());
+}
+
 /// Returns one line per request. Similar requests also get their ID and action, which members of a
 /// set share.
-QStringList itemLines(const std::vector<AccessRequest> &requests)
+QStringList itemLines(const std::vector<AccessRequest> &requests, const Concerns &concerns)
 {
-    const QStringList lines = memberLines(requests);
-    if (requests.front().set)
-        return lines;
+    QStringList lines = memberLines(requests);
     std::vector<QStringList> rows;
     rows.reserve(requests.size());
-    for (const AccessRequest &request : requests)
+    for (const AccessRequest &request : requests) {
+        QString &line = lines[std::ssize(rows)];
+        line += tagsOf(request, concerns);
         rows.push_back({shortenedId(core::toText(request.id)),
-                        request.summary.value_or(api::RequestSummary()).action,
-                        lines.value(std::ssize(rows))});
-    return alignedLines(rows);
+                        request.summary.value_or(api::RequestSummary()).action, line});
+    }
+    return requests.front().set ? lines : alignedLines(rows);
 }
 
 } // namespace
@@ -142,6 +156,11 @@ QStringList listRows(const Decision &decision, std::optional<int> width)
     for (const api::DecisionDetail &detail : preview.details)
         rows.addAbout(detail.subject,
                       u"%1: %2"_s.arg(terminalSafe(detail.label), shownText(detail.text)));
+    const std::vector<AccessRequest> requests = decision.decidable();
+    for (const AccessRequest &request : requests) {
+        for (const QString &line : api::askedValueLines(request.askedValues, request.isPending()))
+            rows.addAbout(u"For "_s + request.shownName(), u"Value of "_s + terminalSafe(line));
+    }
     QStringList all =
         markedRows(shownText(preview.sentence) +
                        (decision.mainRequest().isProduction() ? u" [Production]"_s : QString()),
@@ -150,8 +169,7 @@ QStringList listRows(const Decision &decision, std::optional<int> width)
     // A blank line separates the remarks from the list of secrets.
     if (!preview.concerns.empty())
         all.append(QString());
-    const std::vector<AccessRequest> requests = decision.decidable();
-    for (const QString &line : itemLines(requests))
+    for (const QString &line : itemLines(requests, preview.concerns))
         rows.add(line);
     const QStringList items = rows.take();
     all += items;

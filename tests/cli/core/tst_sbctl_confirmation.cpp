@@ -417,7 +417,7 @@ private Q_SLOTS:
             "changeme");
         VERIFY_MATCH(sent.ending(), u"looks like a placeholder"_s);
         const QString id = withComment(sent.json()[u"id"].toString());
-        VERIFY_MATCH(m_site->run("approver", u"approve --yes "_s + id).ending(), u"“Stop”"_s);
+        VERIFY_MATCH(m_site->run("approver", u"approve --yes "_s + id).ending(), uR"(\| Stop)"_s);
         QCOMPARE(m_site->states({id}), u"done"_s);
     }
 
@@ -441,7 +441,7 @@ private Q_SLOTS:
             withComment(m_site->change(freshName())), log);
         for (const auto &[person, line, concern] :
              {std::tuple(u"developer"_s, change, u"placeholder"_s),
-              {u"approver"_s, approve, u"“Stop”"_s}}) {
+              {u"approver"_s, approve, u"| Stop"_s}}) {
             const QString before = changeCount();
             const auto declined = shell(person, line);
             VERIFY_SHOWS(declined, concern, u"[y/N]"_s);
@@ -470,7 +470,7 @@ private Q_SLOTS:
         VERIFY_SHOWS(terminal, u"Value problem"_s, u"[y/N]"_s);
         withComment(id);
         terminal->type("y\n");
-        VERIFY_SHOWS(terminal, u"new comment"_s, u"“Stop”"_s, u"[y/N]"_s);
+        VERIFY_SHOWS(terminal, u"new comment"_s, u"| Stop"_s, u"[y/N]"_s);
         terminal->type("n\n");
         QCOMPARE(terminal->exitCode(), 1);
         QCOMPARE(m_site->states({id}), u"pending"_s);
@@ -501,10 +501,11 @@ private Q_SLOTS:
         const QStringList ids = m_site->changeTogether(names);
         m_site->run("admin", u"approve "_s + ids[0]);
         carryOut("developer", m_site->change(names[0]));
-        const QString heading = u"%1, which is also in this set"_s.arg(names[0]);
+        const QString heading = u"For %1"_s.arg(names[0]);
         VERIFY_MATCH(
             m_site->tryRun("approver", u"approve "_s + ids[1]).ending(),
-            u"(?s)^6 .*%1:\n +Warning: .*overwrite.*With --yes, the request fails"_s.arg(heading));
+            u"(?s)^6 .*%1:\nsbctl: +Warning: .*overwrite.*With --yes, the request fails"_s.arg(
+                heading));
         const auto terminal = m_site->open("approver", u"approve "_s + ids[1]);
         VERIFY_SHOWS(terminal, heading, u"overwrite"_s, u"[y/N]"_s);
         QCOMPARE(m_site->states(ids), u"voted pending"_s);

@@ -185,13 +185,14 @@ private Q_SLOTS:
         Terminal terminal(programPath(u"sbctl"_s), {u"approve"_s, first, second},
                           m_fixture->environmentOf(u"approver"_s), 120);
         QVERIFY2(terminal.hasNext("[y/N]"), terminal.shown());
-        for (const QString &id : {first, second})
-            piped(u"admin"_s, u"request comment --text Objection "_s + id);
-        for (const char *typed : {"y\n", "n\n"}) {
-            terminal.type(typed);
-            QVERIFY2(terminal.hasNext("“Objection”") && terminal.hasNext("[y/N]"),
-                     terminal.shown());
-        }
+        piped(u"admin"_s, u"request comment --text Objection "_s + first);
+        terminal.type("y\n");
+        QVERIFY2(terminal.hasNext("| Objection") && terminal.hasNext("Include late/a"),
+                 terminal.shown());
+        QCOMPARE(statusOf(second), u"pending"_s);
+        QVERIFY2(terminal.hasNext("[y/N]"), terminal.shown());
+        terminal.type("n\n");
+        QVERIFY2(terminal.hasNext("Approve this request? [y/N]"), terminal.shown());
         terminal.type("y\n");
         QCOMPARE(terminal.exitCode(), 6);
         QCOMPARE(statusOf(first), u"pending"_s);
@@ -208,7 +209,7 @@ private Q_SLOTS:
             piped(u"admin"_s, u"request comment --text Objection "_s + id);
             return id;
         };
-        declineAfter("“Objection”", {u"approve"_s}, objected(u"a"_s));
+        declineAfter("| Objection", {u"approve"_s}, objected(u"a"_s));
         const SbctlRun scripted = tried(u"approver"_s, u"approve "_s + objected(u"b"_s));
         QCOMPARE(scripted.exitCode, 6);
         QVERIFY(scripted.error.contains("Objection") && !scripted.out.contains("Objection"));
@@ -221,7 +222,7 @@ private Q_SLOTS:
                                .json()[u"id"]
                                .toString();
         piped(u"admin"_s, u"request comment --text Objection "_s + id);
-        declineAfter("“Objection”", {u"approve"_s, u"--delete"_s}, id);
+        declineAfter("| Objection", {u"approve"_s, u"--delete"_s}, id);
     }
 
     void correctionShowsChangesAndEarlierComments()
@@ -235,7 +236,7 @@ private Q_SLOTS:
                 .toString();
         const QByteArray shown = seen(u"approver"_s, u"request show "_s + second);
         QVERIFY2(shown.contains("Reason changed.") && shown.contains("| Why?"), shown.constData());
-        declineAfter("on the earlier request: “Why?”", {u"approve"_s}, second);
+        declineAfter("before the correction:\r\n  | Why?", {u"approve"_s}, second);
     }
 
     void correctionFollowsASecretIntoAnotherEnvironment()

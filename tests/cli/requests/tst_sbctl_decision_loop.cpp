@@ -287,6 +287,7 @@ private Q_SLOTS:
         QVERIFY2(terminal.has("Include shop/s0, shop/s1, shop/s2 and 7 more despite the warning?"),
                  terminal.shown());
         VERIFY_MATCH(screenOf(terminal), u"For ten:\n +Warning: Odd."_s);
+        QCOMPARE(QByteArray(terminal.shown()).count(" [warning]"), 10);
         terminal.type("n\n");
         QVERIFY2(terminal.hasNext("Nothing is written yet.") &&
                      terminal.hasNext("Approve 40 of the 50? [y/N]"),

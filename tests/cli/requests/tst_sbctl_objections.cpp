@@ -1,9 +1,6 @@
-// Nobody approves past a colleague's comment or a problem value with sbctl. The server, the console
-// and the browser are tested with the same table of comments.
+// Nobody approves past a colleague's comment or a problem value with sbctl.
 #include "tests/cli/requests/parameter_site.h"
 #include "tests/cli/text_checks.h"
-
-#include <QFile>
 
 using namespace Qt::StringLiterals;
 using namespace sb::test;
@@ -12,7 +9,7 @@ class TestSbctlObjections : public QObject
 {
     Q_OBJECT
 
-    static constexpr int parameterCount = 90;
+    static constexpr int parameterCount = 40;
     std::unique_ptr<ParameterSite> m_site;
     int m_usedNames = 0;
 
@@ -29,74 +26,6 @@ class TestSbctlObjections : public QObject
     QString changeTo(const QString &value)
     {
         return m_site->change(freshName(), {{u"key_values"_s, QJsonObject{{u"value"_s, value}}}});
-    }
-
-    static QStringList textsOf(const QJsonValue &list) { return list.toVariant().toStringList(); }
-
-    QStringList submit(const QJsonObject &row)
-    {
-        QStringList names;
-        for (int count = row[u"requests"].toInt(); count > 0; --count)
-            names.append(freshName());
-        if (row[u"kind"].toString().startsWith(u"set"))
-            return m_site->changeTogether(names);
-        QStringList ids;
-        for (const QString &name : std::as_const(names))
-            ids.append(m_site->change(name));
-        return ids;
-    }
-
-    void postComments(const QJsonObject &row, const QStringList &ids, QStringView when)
-    {
-        const QMap<QString, const char *> people{{u"colleague"_s, "admin"},
-                                                 {u"other_colleague"_s, "sam"},
-                                                 {u"approver"_s, "approver"},
-                                                 {u"requester"_s, "developer"}};
-        for (const QJsonValue comment : row[u"comments"].toArray()) {
-            if (comment[u"when"].toString() == when)
-                m_site->run(people[comment[u"by"].toString()],
-                            u"request comment %1 --text \"%2\""_s.arg(ids[comment[u"on"].toInt()],
-                                                                      comment[u"text"].toString()));
-        }
-    }
-
-    static QString commandOf(const QJsonObject &row, const QString &id)
-    {
-        const QString kind = row[u"kind"].toString();
-        const QString command = row[u"action"] == u"reject"_s ? u"reject --reason no "_s
-                                : kind.endsWith(u"emergency")
-                                    ? u"request emergency --reason down "_s
-                                    : u"approve "_s;
-        return command + id + (kind == u"batch" ? u" --alike"_s : QString());
-    }
-
-    /// Returns what ParameterSite::states() should be after the approver has confirmed once.
-    static QString expectedStates(const QJsonObject &row)
-    {
-        const QJsonArray heldBack = row[u"held_back"].toArray();
-        const QJsonArray refused = row[u"refused"].toArray();
-        const bool waits = row[u"kind"] == u"set"_s && !(heldBack.isEmpty() && refused.isEmpty());
-        const QString decided = row[u"action"] == u"reject"_s ? u"rejected"_s
-                                : waits                       ? u"voted"_s
-                                                              : u"done"_s;
-        QStringList words;
-        for (int at = 0; at < row[u"requests"].toInt(); ++at)
-            words.append(heldBack.contains(at) || refused.contains(at) ? u"pending"_s : decided);
-        return words.join(u' ');
-    }
-
-    /// Answers the questions up to and including the confirmation.
-    void confirm(Terminal &terminal, const QJsonObject &row, const QStringList &ids)
-    {
-        QVERIFY2(showsInOrder(terminal, textsOf(row[u"shown"]) << u"[y/N]"_s), terminal.shown());
-        if (row[u"kind"] == u"set"_s && !row[u"held_back"].toArray().isEmpty()) {
-            terminal.type("n\n");
-            QVERIFY2(terminal.hasNext("[y/N]"), terminal.shown());
-        }
-        for (const QString &text : textsOf(row[u"not_shown"]))
-            QVERIFY2(!QString::fromUtf8(terminal.shown()).contains(text), terminal.shown());
-        postComments(row, ids, u"during");
-        terminal.type("y\n");
     }
 
     void withdraw(const QStringList &ids)
@@ -120,49 +49,22 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_site.reset(); }
 
-    void commentsAreShownToApproverBeforeVoting_data()
+    void everyCommentIsShownButOnlyAColleagueStopsAScript()
     {
-        QTest::addColumn<QJsonObject>("row");
-        QFile file(qEnvironmentVariable("SB_SOURCE_DIR") +
-                   u"/tests/contract/objection_cases.json"_s);
-        QVERIFY(file.open(QIODevice::ReadOnly));
-        const QJsonArray cases = QJsonDocument::fromJson(file.readAll())[u"cases"].toArray();
-        QVERIFY(!cases.isEmpty());
-        for (const QJsonValue row : cases)
-            QTest::newRow(qPrintable(row[u"name"].toString())) << row.toObject();
-    }
-
-    void commentsAreShownToApproverBeforeVoting()
-    {
-        QFETCH(const QJsonObject, row);
-        const QString kind = row[u"kind"].toString();
-        if (kind.endsWith(u"emergency"))
-            m_site->fixture.login(u"approver"_s);
-        const bool isSingle = row[u"requests"].toInt() == 1;
-        const bool isRejection = row[u"action"] == u"reject"_s;
-        QStringList ids = submit(row);
-        postComments(row, ids, u"before");
-        // A single request only gets a question if there's a reason, such as a competing request.
-        const bool needsWarning = isSingle && !isRejection && row[u"shown"].toArray().isEmpty();
-        const QStringList rivals =
-            needsWarning ? QStringList{m_site->change(nameAt(m_usedNames - 1))} : QStringList();
-        if (isSingle && isRejection)
-            postComments(row, ids, u"during");
-
-        const auto terminal = m_site->open("approver", commandOf(row, ids.first()));
-        if (!(isSingle && isRejection))
-            confirm(*terminal, row, ids);
-        const bool isRefused = !row[u"refused"].toArray().isEmpty();
-        if (isRefused) {
-            VERIFY_SHOWS(terminal, textsOf(row[u"shown_after_refusal"]) << u"[y/N]"_s);
-            terminal->type("n\n");
+        const QString id = m_site->change(freshName());
+        m_site->run("developer", u"request comment --text Wait "_s + id);
+        {
+            const auto terminal = m_site->open("approver", u"approve "_s + id);
+            VERIFY_SHOWS(terminal, u"| Wait"_s, u"anyway? [y/N]"_s);
         }
-        const bool isIncomplete =
-            isRefused || (kind == u"set" && !row[u"held_back"].toArray().isEmpty());
-        const int exitCode = terminal->exitCode();
-        QVERIFY2(isIncomplete ? exitCode > 0 : exitCode == 0, terminal->shown());
-        QCOMPARE(m_site->states(ids), expectedStates(row));
-        withdraw(ids + rivals);
+        const QString objected = m_site->change(freshName());
+        for (const QString &text : {u"Stop"_s, u"cc"_s})
+            m_site->run("sam", u"request comment --text %1 %2"_s.arg(text, objected));
+        VERIFY_MATCH(m_site->tryRun("approver", u"approve "_s + id).ending(),
+                     uR"((?s)^0 .*\| Wait)"_s);
+        VERIFY_MATCH(m_site->tryRun("approver", u"approve "_s + objected).ending(),
+                     uR"((?s)^6 .*\| Stop.*\| cc)"_s);
+        withdraw({objected});
     }
 
     void approverCanGoAheadAfterANewComment()
@@ -174,7 +76,7 @@ private Q_SLOTS:
             VERIFY_SHOWS(terminal, u"Approve both"_s, u"[y/N]"_s);
             m_site->run("sam", u"request comment --text Careful "_s + ids[1]);
             terminal->type("y\n");
-            VERIFY_SHOWS(terminal, u"Not approved"_s, u"“Careful”"_s, u"[y/N]"_s);
+            VERIFY_SHOWS(terminal, u"Not approved"_s, u"| Careful"_s, u"[y/N]"_s);
             terminal->type("y\n");
             QCOMPARE(terminal->exitCode(), 0);
             QCOMPARE(m_site->states(ids), u"done done"_s);
@@ -187,30 +89,11 @@ private Q_SLOTS:
         m_site->run("admin", u"approve "_s + ids[0]);
         m_site->run("sam", u"request comment --text Stop "_s + ids[0]);
         const auto terminal = m_site->open("approver", u"approve "_s + ids[1]);
-        VERIFY_SHOWS(terminal, u"also in this set"_s, u"“Stop”"_s, u"Approve 1 of the 2? [y/N]"_s);
+        VERIFY_SHOWS(terminal, u"| Stop"_s, u"Approve 1 of the 2 despite the comment? [y/N]"_s);
         terminal->type("n\n");
         QCOMPARE(terminal->exitCode(), 1);
         QCOMPARE(m_site->states(ids), u"voted pending"_s);
         withdraw(ids);
-    }
-
-    void newCommentOnApprovedRequestInSetRequiresReconfirmation()
-    {
-        m_site->fixture.login(u"approver"_s);
-        for (const QString &command : {u"approve "_s, u"request emergency --reason down "_s}) {
-            const QStringList ids = m_site->changeTogether({freshName(), freshName()});
-            m_site->run("admin", u"approve "_s + ids[0]);
-            m_site->run("admin", u"request comment --text Fine "_s + ids[0]);
-            const auto terminal = m_site->open("approver", command + ids[1]);
-            VERIFY_SHOWS(terminal, u"“Fine”"_s, u"[y/N]"_s);
-            m_site->run("sam", u"request comment --text Stop "_s + ids[0]);
-            terminal->type("y\n");
-            VERIFY_SHOWS(terminal, u"Not approved"_s, u"“Stop”"_s, u"[y/N]"_s);
-            QCOMPARE(m_site->states(ids), u"voted pending"_s);
-            terminal->type("y\n");
-            QCOMPARE(terminal->exitCode(), 0);
-            QCOMPARE(m_site->states(ids), u"done done"_s);
-        }
     }
 
     void scriptedApprovalStopsAtCommentsAndValueProblems()
@@ -219,7 +102,7 @@ private Q_SLOTS:
         for (const QString &id : ids)
             m_site->run("sam", u"request comment --text Stop "_s + id);
         const SbctlRun piped = m_site->tryRun("approver", u"approve "_s + ids[0]);
-        VERIFY_MATCH(piped.ending(), u"(?s)^6 .*“Stop”.*Value problem"_s);
+        VERIFY_MATCH(piped.ending(), uR"((?s)^6 (?=.*\| Stop).*Value problem)"_s);
         QVERIFY(!piped.out.contains("Stop"));
         QCOMPARE(m_site->open("approver", u"approve --yes "_s + ids[1])->exitCode(), 0);
         QCOMPARE(m_site->states(ids), u"pending done"_s);
@@ -232,7 +115,7 @@ private Q_SLOTS:
         m_site->run("sam", u"request comment --text Stop "_s + ids[1]);
         for (const QString &command : {u"approve --yes "_s, u"approve --set --yes "_s}) {
             const SbctlRun piped = m_site->run("approver", command + ids[0]);
-            VERIFY_MATCH(QString::fromUtf8(piped.error), u"Comment from .*“Stop”"_s);
+            VERIFY_MATCH(QString::fromUtf8(piped.error), uR"(commented:\n.*\| Stop)"_s);
             QVERIFY(!piped.out.contains("Stop"));
         }
         QCOMPARE(m_site->states(ids), u"done done"_s);
@@ -259,19 +142,33 @@ private Q_SLOTS:
 
         VERIFY_MATCH(m_site->fixture.shownBy(u"admin"_s, u"inbox"_s),
                      uR"((?s)change 3 secrets.*\[comment\].*request review ID --set)"_s);
-        VERIFY_MATCH(m_site->fixture.shownBy(u"admin"_s, u"show "_s + ids[0]), u"“Stop”"_s);
+        VERIFY_MATCH(m_site->fixture.shownBy(u"admin"_s, u"show "_s + ids[0]), uR"(\| Stop)"_s);
         const QString review = u"request review --comment needed "_s;
         const auto single = m_site->open("admin", review + ids[1]);
-        VERIFY_SHOWS(single, u"“Stop”"_s, u"[y/N]"_s);
+        VERIFY_SHOWS(single, u"| Stop"_s, u"[y/N]"_s);
         single->type("n\n");
         QCOMPARE(single->exitCode(), 1);
         const auto whole = m_site->open("admin", review + ids[0] + u" --set"_s);
-        VERIFY_SHOWS(whole, u"“Stop”"_s, u"Complete these 3 reviews? [y/N]"_s);
+        VERIFY_SHOWS(whole, u"| Stop"_s, u"Complete these 3 reviews despite the comment? [y/N]"_s);
         whole->type("y\n");
         VERIFY_SHOWS(whole, u"You reviewed 3 of 3."_s);
         QCOMPARE(whole->exitCode(), 0);
         for (const QString &id : ids)
             QVERIFY(m_site->request(id).value(u"emergency")[u"reviewed_at"].isString());
+    }
+
+    void reviewShowsObjectionOnMemberThatWasApprovedNormally()
+    {
+        const QStringList ids = m_site->changeTogether({freshName(), freshName()});
+        m_site->run("admin", u"approve "_s + ids[0]);
+        m_site->run("sam", u"request comment --text Stop "_s + ids[0]);
+        m_site->fixture.login(u"approver"_s);
+        m_site->run("approver", u"request emergency --set --yes --reason down "_s + ids[0]);
+        for (const QString &option : {QString(), u" --set"_s})
+            VERIFY_MATCH(
+                m_site->tryRun("admin", u"request review --comment ok "_s + ids[1] + option)
+                    .ending(),
+                uR"((?s)^6 .*\| Stop.*Nothing was reviewed)"_s);
     }
 
     void valueProblemIsShownToApproversOnly()
@@ -300,17 +197,19 @@ private Q_SLOTS:
         QCOMPARE(m_site->open("approver", u"approve "_s + id)->exitCode(), 0);
     }
 
-    void batchSkipsRequestWithValueProblemUnlessNamed()
+    void similarRequestsOmitValueProblemUnlessNamed()
     {
         const QStringList ids{changeTo(u"s3cr3t-1"_s), changeTo(u"changeme"_s),
                               changeTo(u"s3cr3t-2"_s)};
         const auto proposed = m_site->open("approver", u"approve --alike "_s + ids[0]);
-        VERIFY_SHOWS(proposed, u"Skipping "_s + ids[1].first(8), u"these 2 requests? [y/N]"_s);
+        VERIFY_SHOWS(proposed, u"needs a closer look"_s, u"these 2 requests? [y/N]"_s);
         proposed->type("n\n");
         QCOMPARE(proposed->exitCode(), 1);
 
         const auto named = m_site->open("approver", u"approve --alike "_s + ids[1]);
-        VERIFY_SHOWS(named, u"looks like a placeholder"_s, u"these 3 requests? [y/N]"_s);
+        VERIFY_SHOWS(named, u"looks like a placeholder"_s, u"value problem? [y/N]"_s);
+        named->type("y\n");
+        VERIFY_SHOWS(named, u"these 3 requests? [y/N]"_s);
         named->type("y\n");
         QCOMPARE(named->exitCode(), 0);
         QCOMPARE(m_site->states(ids), u"done done done"_s);

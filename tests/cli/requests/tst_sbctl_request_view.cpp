@@ -172,67 +172,43 @@ private Q_SLOTS:
         QCOMPARE(statusOf(production), u"pending"_s);
     }
 
-    void batchApprovesOnlyRequestsListedInPrompt()
+    void similarRequestsAreApprovedAsListed()
     {
-        const QStringList ids = column(
-            tried(u"developer"_s, u"request patch file test/a --also test/b --also test/c "
-                                  "--also test/d --generate USER --justification test -o json"_s),
-            u"id");
-        const QString twice = submit(
-            u"patch file test/d --generate USER --length 8 --alphabet 0123456789 --ask TOKEN=admin@secret-broker.dev"_s);
+        const auto patch = [&](const QString &name, const QString &more = {}) {
+            return submit(u"patch file test/%1 --generate K"_s.arg(name) + more);
+        };
+        // An unknown secret would have a warning, and so wouldn't be proposed.
+        for (const QString &name : {u"c"_s, u"d"_s, u"e"_s, u"f"_s, u"g"_s})
+            carryOut(patch(name));
+        const QStringList ids{patch(u"c"_s, u" --ask TOKEN=admin@secret-broker.dev"_s),
+                              patch(u"d"_s, u" --length 8 --alphabet 0123456789"_s), patch(u"e"_s),
+                              patch(u"f"_s)};
         QCOMPARE(
-            m_fixture->run(u"admin"_s, {u"value"_s, u"enter"_s, twice, u"--stdin"_s}, "v").exitCode,
+            m_fixture->run(u"admin"_s, {u"value"_s, u"enter"_s, ids[0], u"--stdin"_s}, "n3w-t0ken")
+                .exitCode,
             0);
-        Terminal terminal(programPath(u"sbctl"_s),
-                          {u"request"_s, u"approve"_s, ids[2].first(8), u"--alike"_s},
+        piped(u"admin"_s, u"request comment --text Objection "_s + ids[3]);
+        Terminal terminal(programPath(u"sbctl"_s), {u"approve"_s, ids[0].first(8), u"--alike"_s},
                           m_fixture->environmentOf(u"approver"_s), 120);
-        for (const char *text :
-             {"for shop/test:", "change USER in test/a", "USER (32 letters and digits)",
-              "change USER in test/d", "USER (8 characters from 0123456789)", "TOKEN: entered by",
-              "If you approve, ", "changes the same key", "Total: 5 changes.",
-              "Approve these 5 requests? [y/N]"})
+        for (const char *text : {"in shop/test.", "K (8 characters from 0123456789)",
+                                 "TOKEN: entered by", "change 1 key", "needs a closer look",
+                                 "If you approve, ", "Approve these 3 requests? [y/N]"})
             QVERIFY2(terminal.hasNext(text), terminal.shown());
-        QCOMPARE(QByteArray(terminal.shown()).count("TOKEN: entered by"), 1);
-        const QString late = submit(u"read file test/late"_s);
-        piped(u"developer"_s, u"request cancel "_s + ids[1]);
+        const QString late = patch(u"g"_s);
+        piped(u"developer"_s, u"request cancel "_s + ids[2]);
+        terminal.type("y\n");
+        QVERIFY2(terminal.hasNext("Not approved. ") && terminal.hasNext("these 2 requests? [y/N]"),
+                 terminal.shown());
         terminal.type("y\n");
         QCOMPARE(terminal.exitCode(), 6);
         for (const char *text :
-             {"Not approved: ", "for test/b", "change USER in test/c", "You approved 4 of 5."})
+             {"Skipped: ", "for test/e", "change K in test/d", "You approved 2 of 3."})
             QVERIFY2(terminal.hasNext(text), terminal.shown());
-        QVERIFY(statusOf(twice) != u"pending"_s);
-        QCOMPARE(statusOf(late), u"pending"_s);
-        piped(u"developer"_s, u"request cancel "_s + late);
-    }
-
-    void batchSkipsCommentedRequestAndPromptsOnNewWarning()
-    {
-        const auto patch = [&](const QString &name) {
-            return submit(u"patch file test/%1 --generate K"_s.arg(name));
-        };
-        const QStringList ids{patch(u"e"_s), patch(u"f"_s), patch(u"g"_s)};
-        piped(u"admin"_s, u"request comment --text Objection "_s + ids[1]);
-        Terminal proposed(programPath(u"sbctl"_s), {u"approve"_s, ids[0], u"--alike"_s},
-                          m_fixture->environmentOf(u"approver"_s), 120);
-        QVERIFY2(proposed.hasNext("Skipping " + ids[1].first(8).toLatin1()) &&
-                     proposed.hasNext("[y/N]"),
-                 proposed.shown());
-        const QString rival = patch(u"e"_s);
-        proposed.type("y\n");
-        QVERIFY2(proposed.hasNext("New warning: ") && proposed.hasNext("[y/N]"), proposed.shown());
-        proposed.type("n\n");
-        QCOMPARE(proposed.exitCode(), 6);
-        QCOMPARE(statusOf(ids[0]), u"pending"_s);
-        QCOMPARE(statusOf(ids[1]), u"pending"_s);
-        QVERIFY(statusOf(ids[2]) != u"pending"_s);
-
-        piped(u"developer"_s, u"request cancel "_s + rival);
-        Terminal named(programPath(u"sbctl"_s), {u"approve"_s, ids[0], ids[1]},
-                       m_fixture->environmentOf(u"approver"_s), 120);
-        QVERIFY2(named.hasNext("“Objection”") && named.hasNext("[y/N]"), named.shown());
-        named.type("y\n");
-        QCOMPARE(named.exitCode(), 0);
-        QVERIFY(statusOf(ids[1]) != u"pending"_s);
+        QVERIFY(statusOf(ids[0]) != u"pending"_s);
+        for (const QString &id : {ids[3], late}) {
+            QCOMPARE(statusOf(id), u"pending"_s);
+            piped(u"developer"_s, u"request cancel "_s + id);
+        }
     }
 
     void requestCorrectedAfterCommentIsWrittenAtScheduledTime()

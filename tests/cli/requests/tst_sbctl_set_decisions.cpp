@@ -60,13 +60,13 @@ private Q_SLOTS:
         const auto terminal = m_site->open("approver", u"approve "_s + ids[0].first(8));
         VERIFY_SHOWS(terminal, u"Approve both? [y/N]"_s);
         QCOMPARE(
-            terminal->lines().first(6),
-            (QStringList{
-                u"Change 2 secrets in shop/prod [Production]"_s,
-                u"  Requested by Developer (developer@secret-broker.dev): “OPS-1”"_s,
-                u"  /shop/prod/DB_USER      replaced"_s, u"  /shop/prod/DB_PASSWORD  replaced"_s,
-                u"  The values were checked for common mistakes only."_s,
-                u"Nothing is written until both secrets are approved. They are then written one by one."_s}));
+            terminal->lines().first(7),
+            (QStringList{u"Developer wants to change 2 secrets in shop/prod. [Production]"_s,
+                         u"  Requester: Developer (developer@secret-broker.dev)"_s,
+                         u"  Reason: OPS-1"_s, u"  /shop/prod/DB_USER      replaced"_s,
+                         u"  /shop/prod/DB_PASSWORD  replaced"_s,
+                         u"  The values were checked for common mistakes only."_s,
+                         u"If you approve, the set's 2 secrets will be written one by one."_s}));
         terminal->type("y\n");
         VERIFY_SHOWS(terminal, u"You approved 2 of 2."_s);
         QCOMPARE(terminal->exitCode(), 0);
@@ -104,12 +104,12 @@ private Q_SLOTS:
         const QStringList ids = m_site->changeTogether(names, {{names[1], u"changeme"_s}});
         const auto terminal = m_site->open("approver", u"approve "_s + ids[0]);
         VERIFY_SHOWS(terminal, u"For %1:"_s.arg(names[1]), u"looks like a placeholder"_s,
-                     u"For /shop/prod/NEW1, /shop/prod/NEW2:"_s, u"No agent has reported"_s,
+                     u"For /shop/prod/NEW1 and /shop/prod/NEW2:"_s, u"No agent has reported"_s,
                      names[1], names[2], names[3], names[0],
                      u"Include %1 despite the value problem? [y/N]"_s.arg(names[1]));
         terminal->type("n\n");
         VERIFY_SHOWS(terminal,
-                     u"Include /shop/prod/NEW1, /shop/prod/NEW2 despite the warning? [y/N]"_s);
+                     u"Include /shop/prod/NEW1 and /shop/prod/NEW2 despite the warning? [y/N]"_s);
         terminal->type("y\n");
         VERIFY_SHOWS(terminal, u"Approve 3 of the 4? [y/N]"_s);
         QCOMPARE(m_site->states(ids), u"pending pending pending pending"_s);
@@ -142,7 +142,7 @@ private Q_SLOTS:
     {
         const QStringList ids = m_site->readTogether(freshNames(3), {{u"access_seconds"_s, 3600}});
         const auto terminal = m_site->open("approver", u"approve "_s + ids[1]);
-        VERIFY_SHOWS(terminal, u"Read 3 secrets"_s, u"Warning: Access for 1 hour"_s,
+        VERIFY_SHOWS(terminal, u"read 3 secrets"_s, u"Warning: Access for 1 hour"_s,
                      u"Approve all 3 despite the warning? [y/N]"_s);
         terminal->type("y\n");
         QCOMPARE(terminal->exitCode(), 0);
@@ -161,7 +161,7 @@ private Q_SLOTS:
         QVERIFY(m_site->run("developer", u"request watch "_s + ids[0]).out.endsWith("executed\n"));
     }
 
-    void requestCorrectedDuringPromptNeedsSeparateApproval()
+    void requestCorrectedDuringPromptIsShownBeforeAnyVote()
     {
         const QStringList names = freshNames(2);
         const QStringList ids = m_site->changeTogether(names);
@@ -169,15 +169,16 @@ private Q_SLOTS:
         VERIFY_SHOWS(first, u"[y/N]"_s);
         const QString corrected = correct(ids[0], names[0]);
         first->type("y\n");
-        QCOMPARE(first->exitCode(), 6);
-        QCOMPARE(m_site->states({corrected, ids[1]}), u"pending voted"_s);
+        VERIFY_SHOWS(first, u"Not approved. The requester has corrected"_s, u"Correction: "_s,
+                     u"Include %1? [y/N]"_s.arg(names[0]));
+        first->type("y\n");
+        VERIFY_SHOWS(first, u"Approve both? [y/N]"_s);
+        QCOMPARE(m_site->states({corrected, ids[1]}), u"pending pending"_s);
         VERIFY_MATCH(m_site->tryRun("approver", u"approve --set --yes "_s + ids[0]).ending(),
                      u"^6 .*has been corrected"_s);
 
-        const auto second = m_site->open("approver", u"approve "_s + ids[0]);
-        VERIFY_SHOWS(second, u"Corrects an earlier request"_s, u"Approve 1 of the 2? [y/N]"_s);
-        second->type("y\n");
-        QCOMPARE(second->exitCode(), 0);
+        first->type("y\n");
+        QCOMPARE(first->exitCode(), 0);
         const QJsonValue watched =
             m_site->run("developer", u"request watch -o json "_s + ids[0]).json();
         QCOMPARE(watched[u"id"], corrected);
@@ -263,6 +264,16 @@ private Q_SLOTS:
             m_site->run(person, command + ids[0]);
             QCOMPARE(m_site->states({corrected, ids[1]}), status);
         }
+    }
+
+    void replacedMemberDoesNotStandForItsSetInAScript()
+    {
+        const QStringList names = freshNames(2);
+        const QStringList ids = m_site->changeTogether(names);
+        const QString corrected = correct(ids[1], names[1]);
+        QCOMPARE(m_site->tryRun("approver", u"reject --reason no "_s + ids[1]).exitCode, 6);
+        QCOMPARE(m_site->states({ids[0], corrected}), u"pending pending"_s);
+        m_site->run("developer", u"request cancel "_s + ids[0]);
     }
 
     void rejectingOneReadLeavesRestOfSetPending()

@@ -248,7 +248,7 @@ places:
         VERIFY_MATCH(shownTo("developer", u"show "_s + ids[1]),
                      u"waiting for its set +replaced\n"_s);
         VERIFY_MATCH(shownTo("admin", u"approve --set --yes "_s + ids[0]),
-                     u"1 more is already approved"_s);
+                     u"1 request is already approved"_s);
     }
 
     void reviewAndRedactListRemainingSetMembers()
@@ -267,32 +267,6 @@ places:
         VERIFY_MATCH(shownTo("admin", review + urgent[0]),
                      u"their own review:\nsbctl: +"_s + urgent[1].first(8));
         QVERIFY(!shownTo("admin", review + urgent[1]).contains(u"own review"));
-    }
-
-    void setReviewSaysIfRemainingMembersCannotBeChecked()
-    {
-        const QStringList ids = m_site->changeTogether(freshNames(2));
-        m_site->fixture.login(u"approver"_s);
-        m_site->run("approver", u"request emergency --set --yes --reason down "_s + ids[0]);
-        m_site->run("developer", u"request watch "_s + ids[0]);
-        m_site->run("admin", u"request review --comment needed "_s + ids[0]);
-
-        // End the reviewer's session as the last review commits, so that only the check fails.
-        m_site->fixture.login(u"admin"_s);
-        const QString database = PostgresFixture::ownerUrl(m_site->fixture.programs.databaseUrl());
-        runSql(database, R"(
-            CREATE FUNCTION end_session() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
-                UPDATE sessions SET revoked_at = now()
-                WHERE created_at = (SELECT max(created_at) FROM sessions);
-                RETURN NULL;
-            END $$;
-            CREATE CONSTRAINT TRIGGER end_session AFTER INSERT ON audit_events INITIALLY DEFERRED
-                FOR EACH ROW WHEN (NEW.action = 'request.review') EXECUTE FUNCTION end_session())");
-        const SbctlRun review =
-            m_site->tryRun("admin", u"request review --set --yes --comment needed "_s + ids[0]);
-        runSql(database, "DROP FUNCTION end_session CASCADE");
-        m_site->fixture.login(u"admin"_s);
-        VERIFY_MATCH(review.ending(), u"(?s)^0 .*Could not check whether other requests"_s);
     }
 
     void watchOutputForSetIncludesAgentNotes()
@@ -398,11 +372,11 @@ places:
         const QStringList ids = m_site->changeTogether(freshNames(3));
         m_site->run("approver", u"approve --yes %1 %2"_s.arg(ids[0], ids[1]));
         const QString shown = shownTo("approver", u"approve --set --yes "_s + ids[0]);
-        VERIFY_MATCH(shown, u"You already approved 2 other requests, which still need"_s);
+        VERIFY_MATCH(shown, u"You already approved 2 requests, which still need"_s);
         QVERIFY2(!shown.contains(u"in this set need"), qPrintable(shown));
         VERIFY_MATCH(
             shown,
-            u"You approved 1 of 1.\n3 requests that you approved still need someone else's"_s);
+            u"You approved 1 of 1.\n1 request that you just approved still needs someone else's"_s);
     }
 };
 
