@@ -118,7 +118,7 @@ void skipNewlyApproved(api::DecisionPreview &preview, const api::DecisionPreview
 /// Replaces the preview with one that marks what the user hasn't seen. Returns false if that fails
 /// or shows nothing new. The server's refusal is then the better explanation, because another
 /// error could suggest that a vote was cast.
-bool fetchNews(const Session &session, const Invocation &given, Decision &decision)
+bool fetchUpdate(const Session &session, const Invocation &given, Decision &decision)
 {
     // Keep the list that the user has read. The server wouldn't propose a request with a new
     // comment again, and may propose others.
@@ -134,6 +134,22 @@ bool fetchNews(const Session &session, const Invocation &given, Decision &decisi
         skipNewlyApproved(*preview, decision.preview);
     decision.preview = std::move(*preview);
     return !decision.decidable().empty();
+}
+
+/// The server ends a set of changes through the first request that it's sent, and stores the reason
+/// there. So if possible, only send those that the user named.
+std::vector<AccessRequest> preferringNamed(const Decision &decision,
+                                           const std::vector<AccessRequest> &selected)
+{
+    if (!decision.isEnding() || !decision.isAllOrNone())
+        return selected;
+    std::vector<AccessRequest> named = selected;
+    std::erase_if(named, [&](const AccessRequest &request) { return !decision.isNamed(request); });
+    const auto mayEnd = [&](const AccessRequest &request) {
+        return (decision.action == DecisionAction::Reject ? request.mayReject : request.mayCancel)
+            .value_or(false);
+    };
+    return std::ranges::any_of(named, mayEnd) ? named : selected;
 }
 
 /// Returns what to send for a confirmed preview, without the signature.
@@ -169,7 +185,8 @@ int decide(Session &session, const Invocation &given, Decision decision)
         // If the caller can't decide, send the named request anyway. The server's refusal has the
         // explanation and the code that scripts expect.
         const std::vector<AccessRequest> selected =
-            isPossible ? confirmDecision(given, decision) : std::vector{decision.mainRequest()};
+            isPossible ? preferringNamed(decision, confirmDecision(given, decision))
+                       : std::vector{decision.mainRequest()};
         // An order never changes, so it's only verified, shown and signed once.
         if (!signature && decision.isApproval() && !decision.isList())
             signature =
@@ -183,7 +200,7 @@ int decide(Session &session, const Invocation &given, Decision decision)
         if (response || !isPossible || !client::isUnseenNews(response.error()))
             return showResult(session, decision, selected, response);
         Decision refreshed = decision;
-        if (!fetchNews(session, given, refreshed))
+        if (!fetchUpdate(session, given, refreshed))
             return showResult(session, decision, selected, response);
         decision = std::move(refreshed);
     }

@@ -26,7 +26,7 @@ using Requests = std::vector<AccessRequest>;
 constexpr qsizetype maxRowsOnScreen = 20;
 /// The time between showing something new and asking about it. Input during this time is
 /// discarded, so that a repeated answer to the earlier question can't confirm it.
-constexpr std::chrono::seconds timeToNoticeNews{1};
+constexpr std::chrono::seconds timeToNoticeUpdate{1};
 
 /// Requests that start unselected, and that have the same concerns.
 struct OptInGroup
@@ -92,7 +92,7 @@ public:
     [[nodiscard]] Requests confirmList();
 
 private:
-    [[nodiscard]] bool hasNews() const { return !m_preview.newsText.isEmpty(); }
+    [[nodiscard]] bool isUpdated() const { return !m_preview.newsText.isEmpty(); }
 
     [[nodiscard]] bool approvesDelete() const
     {
@@ -104,7 +104,7 @@ private:
     [[nodiscard]] Confirmation confirmationOf(const QString &question) const;
     void show(const QStringList &rows);
     void showText(const QString &text);
-    void showNews();
+    void announceUpdate();
     void prepareQuestion(const Concerns &concerns);
 
     const Invocation &m_given;
@@ -123,7 +123,7 @@ Concern DecisionPrompt::levelOfDecision() const
     const Concern level = highestLevelOf(m_preview.concerns);
     if (level == Concern::LikelyMistake)
         return level;
-    if (hasNews() || m_decision.isList() || (approvesDelete() && !m_given.has(deleteFlag)))
+    if (isUpdated() || m_decision.isList() || (approvesDelete() && !m_given.has(deleteFlag)))
         return Concern::Routine;
     // --delete and the signing of an order also confirm routine warnings.
     const bool isConfirmed = approvesDelete() || (m_request.isSigned() && m_decision.isApproval());
@@ -171,10 +171,10 @@ void DecisionPrompt::showText(const QString &text)
         show(markedRows(shownText(text), m_width));
 }
 
-void DecisionPrompt::showNews()
+void DecisionPrompt::announceUpdate()
 {
     const bool goesOn = !m_asks && m_level != Concern::LikelyMistake;
-    if (hasNews())
+    if (isUpdated())
         showText(goesOn ? m_preview.newsText
                         : u"Not %1. %2"_s.arg(m_decision.words.done, m_preview.newsText));
 }
@@ -184,14 +184,14 @@ void DecisionPrompt::prepareQuestion(const Concerns &concerns)
 {
     if (!m_asks)
         return;
-    const bool isFirstAfterNews = hasNews() && !std::exchange(m_hasPaused, true);
+    const bool isFirstAfterUpdate = isUpdated() && !std::exchange(m_hasPaused, true);
     if (m_shownRows > maxRowsOnScreen) {
-        if (isFirstAfterNews)
-            showNews();
+        if (isFirstAfterUpdate)
+            announceUpdate();
         show(reminderRows(concerns, m_width));
     }
-    if (isFirstAfterNews)
-        (void)client::pauseFor(timeToNoticeNews, {});
+    if (isFirstAfterUpdate)
+        (void)client::pauseFor(timeToNoticeUpdate, {});
 }
 
 void DecisionPrompt::confirmOne()
@@ -202,7 +202,7 @@ void DecisionPrompt::confirmOne()
         return !terminalWidth() && concern.kind == "warning"_L1 &&
                levelOf(concern) == Concern::None;
     });
-    showNews();
+    announceUpdate();
     // At a terminal, the question and the result already name the request, so only add its title if
     // the question would truncate it.
     const QString title = requestTitle(m_request);
@@ -211,7 +211,7 @@ void DecisionPrompt::confirmOne()
     else if (!concerns.empty() && (!terminalWidth() || title != shortTitle(m_request)))
         show(markedRows(u"Request "_s + title, m_width));
     show(concernRows(concerns, m_width));
-    if (hasNews())
+    if (isUpdated())
         showText(m_preview.effectText);
     if (approvesDelete() && !m_asks && !m_given.has(deleteFlag))
         stop(
@@ -228,7 +228,7 @@ Requests DecisionPrompt::confirmList()
     Requests selected = m_decision.decidable();
     if (!m_asks && m_decision.isEnding())
         return selected;
-    showNews();
+    announceUpdate();
     show(listRows(m_decision, m_width));
     showText(m_preview.effectText);
     // A script that borrows the terminal for a likely mistake gets all of its requests or none.

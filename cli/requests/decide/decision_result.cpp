@@ -100,7 +100,7 @@ int showRows(Session &session, const Decision &decision, const Requests &sent,
     else
         series.addRefused(reported, response.error());
     for (const AccessRequest &request : decision.decidable()) {
-        if (!includes(sent, request))
+        if (!decision.isAllOrNone() && !includes(sent, request))
             series.leaveOut(request, u"You didn't include it."_s);
     }
     const int exitCode = series.end();

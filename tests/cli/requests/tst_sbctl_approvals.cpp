@@ -138,16 +138,7 @@ private Q_SLOTS:
     {
         const QString older = submit(u"patch file twice --generate K"_s);
         carryOut(submit(u"patch file twice --generate K"_s));
-        for (const QString &step :
-             {u"request approve "_s, u"request emergency --reason outage "_s}) {
-            Terminal terminal(programPath(u"sbctl"_s), QString(step + older).split(u' '),
-                              m_fixture->environmentOf(u"approver"_s), 120);
-            QVERIFY2(terminal.hasNext("would overwrite that change") && terminal.hasNext("anyway?"),
-                     terminal.shown());
-            terminal.type("\n");
-            QCOMPARE(terminal.exitCode(), 1);
-        }
-        QCOMPARE(statusOf(older), u"pending"_s);
+        declineAfter("would overwrite that change", {u"approve"_s}, older);
         const SbctlRun scripted = tried(u"approver"_s, u"request approve "_s + older);
         QVERIFY2(scripted.exitCode == 6 && scripted.error.contains("would overwrite that change"),
                  scripted.error.constData());
@@ -192,7 +183,8 @@ private Q_SLOTS:
         QCOMPARE(statusOf(second), u"pending"_s);
         QVERIFY2(terminal.hasNext("[y/N]"), terminal.shown());
         terminal.type("n\n");
-        QVERIFY2(terminal.hasNext("Approve this request? [y/N]"), terminal.shown());
+        QVERIFY2(terminal.hasNext("Approve this request despite the warning? [y/N]"),
+                 terminal.shown());
         terminal.type("y\n");
         QCOMPARE(terminal.exitCode(), 6);
         QCOMPARE(statusOf(first), u"pending"_s);

@@ -79,24 +79,24 @@ class TestSbctlDecisionLoop : public QObject
                 {u"concerns"_s, concerns}};
     }
 
-    static QJsonObject newsOf(const QJsonArray &items, const QJsonArray &concerns = {})
+    static QJsonObject updateOf(const QJsonArray &items, const QJsonArray &concerns = {})
     {
         return with(previewOf(items, concerns),
                     {{u"token"_s, u"new"_s}, {u"news_text"_s, u"There is news."_s}});
     }
 
-    /// With `news`, the server refuses the token of `preview`, and has `news` for those who pass
-    /// it. With `refusal`, it responds to every decision with that status.
-    void serve(const QJsonObject &preview, const QJsonObject &news = {}, int refusal = 0)
+    /// With `update`, the server refuses the token of `preview`, and has `update` for those who
+    /// pass it. With `refusal`, it responds to every decision with that status.
+    void serve(const QJsonObject &preview, const QJsonObject &update = {}, int refusal = 0)
     {
         m_server = std::make_unique<ScriptedHttpServer>([=](const ScriptedRequest &asked) {
             const QJsonDocument body = QJsonDocument::fromJson(asked.body);
-            const bool hasOldToken = !news.isEmpty() && body[u"seen"] == u"old"_s;
+            const bool hasOldToken = !update.isEmpty() && body[u"seen"] == u"old"_s;
             if (asked.method == "GET")
                 return ScriptedResponse{.body = QJsonDocument(QJsonArray{requestAt(0)}).toJson()};
             if (asked.target.endsWith("/preview"))
                 return ScriptedResponse{.body =
-                                            QJsonDocument(hasOldToken ? news : preview).toJson()};
+                                            QJsonDocument(hasOldToken ? update : preview).toJson()};
             if (refusal != 0)
                 return ScriptedResponse{
                     .status = refusal,
@@ -192,19 +192,19 @@ private Q_SLOTS:
         QCOMPARE(sent(u"seen").first().toString(), QString());
     }
 
-    void scriptOnlyStopsAtNewsThatIsALikelyMistake()
+    void scriptOnlyStopsAtAnUpdateThatIsALikelyMistake()
     {
         const QString line = u"approve "_s + idAt(0);
-        const QJsonObject harmless =
+        const QJsonObject routine =
             comment(u"Ready"_s, {{u"stops_scripts"_s, false}, {u"is_new"_s, true}});
-        for (const QJsonArray &concerns : {QJsonArray(), QJsonArray{harmless}}) {
-            serve(previewOf(itemsOf(1)), newsOf(itemsOf(1), concerns));
+        for (const QJsonArray &concerns : {QJsonArray(), QJsonArray{routine}}) {
+            serve(previewOf(itemsOf(1)), updateOf(itemsOf(1), concerns));
             const SbctlRun done = run(line);
             VERIFY_MATCH(done.ending(), u"^0 sbctl: There is news."_s);
             QCOMPARE(done.error.contains("| Ready"), !concerns.isEmpty());
             QCOMPARE(sent(u"seen"), (QJsonArray{u"old"_s, u"new"_s}));
         }
-        serve(previewOf(itemsOf(1)), newsOf(itemsOf(1), {comment(u"Stop"_s)}));
+        serve(previewOf(itemsOf(1)), updateOf(itemsOf(1), {comment(u"Stop"_s)}));
         VERIFY_MATCH(run(line).ending(), uR"((?s)^6 sbctl: Not approved. There is news.*Stop)"_s);
         QCOMPARE(sent(u"seen"), QJsonArray{u"old"_s});
     }
@@ -213,17 +213,17 @@ private Q_SLOTS:
     {
         QJsonArray items = itemsOf(2);
         items[1] = QJsonObject{{u"request"_s, requestAt(1, {{u"approve_count"_s, 1}})}};
-        serve(previewOf(itemsOf(2)), newsOf(items));
+        serve(previewOf(itemsOf(2)), updateOf(items));
         const SbctlRun done = run(u"approve -o json %1 %2"_s.arg(idAt(0), idAt(1)));
         QCOMPARE(done.exitCode, 6);
         QCOMPARE(resultsOf(done), u"not_sent approved"_s);
         QCOMPARE(sent(u"request_ids").last().toArray(), QJsonArray{idAt(0)});
     }
 
-    void answerTypedBeforeNewsAppearsDoesNotConfirmIt()
+    void typedAnswerDoesNotCarryOverToANewComment()
     {
         serve(previewOf(itemsOf(1), {warning(u"Odd."_s)}),
-              newsOf(itemsOf(1), {comment(u"Stop"_s, {{u"is_new"_s, true}})}));
+              updateOf(itemsOf(1), {comment(u"Stop"_s, {{u"is_new"_s, true}})}));
         Terminal terminal = open(u"approve "_s + idAt(0));
         QVERIFY2(terminal.hasNext("[y/N]"), terminal.shown());
         QElapsedTimer timer;

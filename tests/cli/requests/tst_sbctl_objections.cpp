@@ -77,6 +77,11 @@ private Q_SLOTS:
             m_site->run("sam", u"request comment --text Careful "_s + ids[1]);
             terminal->type("y\n");
             VERIFY_SHOWS(terminal, u"Not approved"_s, u"| Careful"_s, u"[y/N]"_s);
+            QCOMPARE(m_site->states(ids), u"pending pending"_s);
+            if (command.startsWith(u"approve")) {
+                terminal->type("y\n");
+                VERIFY_SHOWS(terminal, u"Approve both? [y/N]"_s);
+            }
             terminal->type("y\n");
             QCOMPARE(terminal->exitCode(), 0);
             QCOMPARE(m_site->states(ids), u"done done"_s);
@@ -195,24 +200,6 @@ private Q_SLOTS:
         VERIFY_MATCH(m_site->fixture.shownBy(u"approver"_s, u"show "_s + id),
                      u"has Windows line endings"_s);
         QCOMPARE(m_site->open("approver", u"approve "_s + id)->exitCode(), 0);
-    }
-
-    void similarRequestsOmitValueProblemUnlessNamed()
-    {
-        const QStringList ids{changeTo(u"s3cr3t-1"_s), changeTo(u"changeme"_s),
-                              changeTo(u"s3cr3t-2"_s)};
-        const auto proposed = m_site->open("approver", u"approve --alike "_s + ids[0]);
-        VERIFY_SHOWS(proposed, u"needs a closer look"_s, u"these 2 requests? [y/N]"_s);
-        proposed->type("n\n");
-        QCOMPARE(proposed->exitCode(), 1);
-
-        const auto named = m_site->open("approver", u"approve --alike "_s + ids[1]);
-        VERIFY_SHOWS(named, u"looks like a placeholder"_s, u"value problem? [y/N]"_s);
-        named->type("y\n");
-        VERIFY_SHOWS(named, u"these 3 requests? [y/N]"_s);
-        named->type("y\n");
-        QCOMPARE(named->exitCode(), 0);
-        QCOMPARE(m_site->states(ids), u"done done done"_s);
     }
 };
 

@@ -220,7 +220,7 @@ private Q_SLOTS:
         VERIFY_MATCH(
             m_site->tryRun("sam", u"request emergency --set --yes --reason down "_s + ids[1])
                 .ending(),
-            u"^4 .*must cover all 3"_s);
+            u"^4 .*must cover every request"_s);
 
         const auto terminal = m_site->open("sam", u"approve "_s + ids[1]);
         VERIFY_SHOWS(terminal, u"1 other request in this set needs someone else's approval."_s,
