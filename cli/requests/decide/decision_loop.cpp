@@ -86,8 +86,8 @@ void checkScope(const Invocation &given, const Decision &decision)
     if (given.has(deleteFlag) && !request.deletesSecret)
         stop(u"No vote was cast. This request does not delete a secret, so omit %1."_s.arg(
             deleteFlag));
-    if (given.has(orderOption().name) && decision.isList())
-        stop(u"This request has no order, so nothing was sent."_s, exit_codes::refused);
+    if (decision.isList())
+        refuseOrderOption(given);
     if (decision.isAllOrNone() && decision.include == api::Inclusion::None)
         stop(u"No vote was cast. An emergency approval covers the whole set, so add --set."_s);
     if (decision.include == api::Inclusion::Set && request.set && request.set->isCorrected &&
