@@ -36,7 +36,7 @@ client::ApiResult<api::DecisionPreview> tryPreview(const Session &session, const
 }
 
 /// True while an agent is being asked for keys that it has never reported.
-bool awaitsKeys(const api::DecisionPreview &preview)
+bool hasUnreportedKeys(const api::DecisionPreview &preview)
 {
     return preview.isRefreshing && std::ranges::any_of(preview.items, [](const auto &item) {
                return !item.request.keyChanges.value_or(api::KeyChanges()).knownAt;
@@ -52,7 +52,7 @@ api::DecisionPreview firstPreview(const Session &session, const Decision &decisi
         auto preview = tryPreview(session, decision, {});
         if (!preview && preview.error().status == 422 && decision.isForSeveral)
             stop(terminalSafe(preview.error().error.message) + u' ' + decision.words.outcome);
-        if (!preview || !decision.isApproval() || !awaitsKeys(*preview) || end.hasExpired())
+        if (!preview || !decision.isApproval() || !hasUnreportedKeys(*preview) || end.hasExpired())
             return session.orStop(std::move(preview));
         (void)client::pauseFor(std::min(pause, std::chrono::milliseconds(end.remainingTime())), {});
     }
