@@ -178,10 +178,11 @@ async function callOnce(path, options) {
 }
 
 /**
- * Fetches a request to check it right before a decision. Doesn't retry after a sign-in.
+ * Sends a POST request that changes nothing, and therefore needs no Idempotency-Key.
  * @param {string} path
+ * @param {unknown} body
  */
-export const getOnce = (path) => callOnce(path, {});
+export const inspect = (path, body) => callSignedIn(path, {method: 'POST', body});
 
 /**
  * Returns the cursor for a list's next page, or an empty string.

@@ -36,6 +36,20 @@ export function fill(parent, ...children) {
 }
 
 /**
+ * Like `fill`, but leaves the children that are already in place alone.
+ * @param {Element} parent
+ * @param {Element[]} children
+ */
+export function arrange(parent, children) {
+  for (const child of [...parent.children]) {
+    if (!children.includes(child)) child.remove();
+  }
+  children.forEach((child, at) => {
+    if (parent.children[at] !== child) parent.insertBefore(child, parent.children[at] ?? null);
+  });
+}
+
+/**
  * Like `fill`, but reuses elements whose HTML is unchanged, so that a live update doesn't lose a selection, scroll position or tap. Listeners on
  * reused elements must therefore not capture stale data. The focus stays on the control with the same `data-key`, or moves to the one that takes its
  * place.
@@ -52,12 +66,7 @@ export function update(parent, ...children) {
     old.delete(child.outerHTML);
     return same ?? child;
   });
-  for (const child of [...parent.children]) {
-    if (!wanted.includes(child)) child.remove();
-  }
-  wanted.forEach((child, at) => {
-    if (parent.children[at] !== child) parent.insertBefore(child, parent.children[at] ?? null);
-  });
+  arrange(parent, wanted);
   if (position < 0 || document.activeElement === focused) return;
   const now = controls();
   const next = now.find((each) => each.dataset.key === focused.dataset.key) ?? now[Math.min(position, now.length - 1)];

@@ -52,7 +52,8 @@ export function mayChangeRequest(event, request) {
  */
 export function mayChangeQueue(event, rows) {
   const followsTheDecision = event.type.startsWith('wrap.') || event.type === 'request.transition' && event.data.target === 'executed';
-  return !isStep(event) && (!followsTheDecision || rows.some((row) => mayChangeRequest(event, row)));
+  // A set's row also stands for secrets that it doesn't name.
+  return !isStep(event) && (!followsTheDecision || rows.some((row) => row.set && !event.type.startsWith('wrap.') || mayChangeRequest(event, row)));
 }
 
 /**

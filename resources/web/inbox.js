@@ -1,12 +1,11 @@
 // The tabs and the list of requests. They persist across pages, because wide screens show the list next to the open request.
-import {alikePath, batchPath, countDecisions, inRows} from './alike_requests.js';
 import {wantedValues} from './asked_values.js';
 import {button, fill, h, heading, part, setText, update} from './dom.js';
 import {isStep, mayAddEmergency, mayChangeQueue} from './event_effects.js';
 import {verbatim} from './forms.js';
-import {batchRow, pathOf, setRow} from './group_rows.js';
+import {inRows, pathOf, rowKeyOf, setRow, similarRow} from './group_rows.js';
 import {emptyText, tabLinks, views} from './inbox_views.js';
-import {findAwaited, findOpen, findPast, getOpen, mayHave, unlessEmpty, waitingCache} from './open_lists.js';
+import {findAwaited, findOpen, findPast, getOpen, mayHave, rowId, unlessEmpty, waitingCache} from './open_lists.js';
 import {maxListSize, row, section} from './request_rows.js';
 import {isOwn} from './request_text.js';
 import {addressOf, currentLayout, currentPath, navigate, reloadData} from './router.js';
@@ -24,7 +23,7 @@ let chosenView;
 /** @type {AccessRequest[]} All waiting requests, regardless of the search. */
 let allWaiting = [];
 let counts = {waiting: 0, emergency: 0};
-/** @type {Set<string>} IDs of the user's own requests with values to reveal or a comment to reply to. */
+/** @type {Set<string>} IDs of the user's own requests and sets with values to reveal or a comment to reply to. */
 let awaited = new Set();
 /** @type {AccessRequest[] | undefined} All requests in “Waiting” and “Emergency”. Undefined while loading. */
 let queued;
@@ -32,7 +31,7 @@ let queued;
 let hasOnlyCounted = false;
 /** @type {{requests: AccessRequest[], running: AccessRequest[], hasOlder: boolean} | undefined} Undefined until the view has loaded. */
 let shown;
-/** @type {Map<string, string>} The place of each set and batch, by the ID of its first request. */
+/** @type {Map<string, string>} The place of each row of similar requests, by the ID of its first request. */
 let places = new Map();
 let limit = step;
 let lastLoad = 0;
@@ -75,7 +74,7 @@ async function findShown(all) {
  * @param {AccessRequest[]} emergency
  */
 function setQueues(waiting, emergency) {
-  counts = {waiting: countDecisions(waiting), emergency: countDecisions(emergency)};
+  counts = {waiting: waiting.length, emergency: emergency.length};
   queued = [...waiting, ...emergency];
   setTitleCount(counts.waiting);
 }
@@ -124,7 +123,7 @@ async function refreshList() {
   /** @type {typeof places} */
   const names = new Map();
   // One at a time, so that each project is loaded only once.
-  for (const [first] of rowsOf(found?.requests ?? []).filter(isGroup)) names.set(first.id, await sharedPlace(first));
+  for (const [first] of rowsOf(found?.requests ?? []).filter((requests) => requests.length > 1)) names.set(first.id, await sharedPlace(first));
   if (load !== lastLoad) return;
   [allWaiting, shown, awaited, places] = [waiting, found, own, names];
   setQueues(waiting, emergency);
@@ -133,26 +132,25 @@ async function refreshList() {
 }
 
 /** @param {AccessRequest[]} members The requests in one row. */
-const isOnPage = (members) => location.href === addressOf(pathOf(members)) || members.some(({id}) => currentPath() === `requests/${id}`);
+const isOnPage = (members) => location.href === addressOf(pathOf(members)) ||
+  members.some(({id, set}) => currentPath() === `requests/${id}` || set && set.id === openSet);
 
 /**
- * Groups the requests into rows. Search results aren't grouped, so that nobody mistakes part of a batch for the whole.
+ * Groups the requests into rows. Search results aren't grouped, so that nobody mistakes some of the similar requests for all of them.
  * @param {AccessRequest[]} requests
  */
-const rowsOf = (requests) => search.value.trim() ? requests.map((each) => [each]) : inRows(requests, view() === 'waiting');
+const rowsOf = (requests) => view() === 'waiting' && !search.value.trim() ? inRows(requests) : requests.map((each) => [each]);
 const groups = () => rowsOf(shown?.requests ?? []);
-/** @param {AccessRequest[]} members The requests in one row. */
-const isGroup = (members) => members.length > 1 || Boolean(members[0].set) && !search.value.trim();
 
 /** @param {AccessRequest[]} members */
 function rowFor(members) {
   const [first] = members;
-  const awaitsReply = members.some(({id, status}) => status === 'pending' && awaited.has(id));
-  if (!isGroup(members)) return row(first, isOnPage(members), awaitsReply);
-  const place = places.get(first.id) ?? '';
-  if (first.set) return setRow(first.set, members, {place, isCurrent: isOnPage(members) || first.set.id === openSet, awaitsReply});
-  const different = allWaiting.filter((each) => !each.summary.is_routine && alikePath(each) === alikePath(first)).length;
-  return batchRow(members, {place, isCurrent: isOnPage(members), different});
+  const isCurrent = isOnPage(members);
+  const awaitsReply = first.status === 'pending' && awaited.has(rowId(first));
+  if (first.set) return setRow(/** @type {SetMember} */ (first), {isCurrent, awaitsReply});
+  if (members.length === 1) return row(first, isCurrent, awaitsReply);
+  const different = allWaiting.filter(({summary}) => summary.similarity_key === rowKeyOf(first)).length - members.length;
+  return similarRow(members, {place: places.get(first.id) ?? '', isCurrent, different});
 }
 
 function showOlder() {
@@ -172,12 +170,11 @@ export function drawInbox() {
   const empty = (/** @type {string} */ text) => h('p', {class: 'empty'}, text);
   const count = shown ? shown.requests.length + shown.running.length : -1;
   running.element.hidden = !shown?.running.length;
-  update(running.list, ...(shown?.running ?? []).map((each) => row(each, isOnPage([each]))));
+  update(running.list, ...(shown?.running ?? []).map((each) => rowFor([each])));
   update(list, ...groups().map(rowFor));
   update(below, count === 0 && empty(noneText()), shown?.hasOlder && (count < maxListSize && limit < maxListSize ? button('Show older requests', showOlder)
     : empty('Older requests are not shown. Use sbctl to list them all.')));
-  const decisions = shown && !search.value.trim() ? countDecisions(shown.requests) + shown.running.length : count;
-  if (shown) setText(statusLine, `${views[view()].title}: ${counted(decisions, 'request')}`);
+  if (shown) setText(statusLine, `${views[view()].title}: ${counted(count, 'request')}`);
   const current = currentLink();
   // Only scroll when the current row changes. Otherwise, every update would undo the user's scrolling.
   if (current && links().indexOf(current) !== position) current.scrollIntoView({block: 'nearest'});
@@ -218,16 +215,14 @@ export function followInbox(listener) {
 }
 
 /**
- * Returns the number of requests in the batch that is suggested for this one, including itself.
+ * Counts the waiting requests that share a row with this one, including itself.
  * @param {AccessRequest} request
  */
-export function sizeOfBatch(request) {
-  return batchPath(request) ? allWaiting.filter((each) => batchPath(each) === batchPath(request)).length : 0;
-}
+export const countSimilar = (request) => rowKeyOf(request) ? allWaiting.filter((each) => rowKeyOf(each) === rowKeyOf(request)).length : 0;
 
 /** Returns a link from a decided request to the next waiting one, or back to the list. */
 export function onwardLink() {
-  const others = (view() === 'waiting' ? groups() : inRows(allWaiting, true))
+  const others = (view() === 'waiting' ? groups() : inRows(allWaiting))
     .filter((members) => members[0].set ? !isOnPage(members) : location.href !== addressOf(pathOf(members)));
   const next = others[view() === 'waiting' ? position : 0] ?? others[0];
   return h('a', {'class': 'button primary', 'data-key': 'onward', 'href': addressOf(next ? pathOf(next) : '?view=waiting')},

@@ -17,7 +17,7 @@ export function askedHint(request, key) {
 }
 
 /** @param {{length: number, alphabet?: string}} value */
-export const randomText = ({length, alphabet}) =>
+const randomText = ({length, alphabet}) =>
   `${length} characters${isDefaultAlphabet(alphabet) ? '' : ` from ${alphabetText(alphabet)}`}`;
 
 /**

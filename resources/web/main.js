@@ -1,6 +1,5 @@
 // Starts the pages: the sign-in, the frame around every page, and the live updates.
 import {accountPage} from './account_page.js';
-import {alikePage} from './alike_page.js';
 import {showLinkPage} from './asked_values.js';
 import {button, fill, h, part} from './dom.js';
 import {severalDraft} from './drafts.js';
@@ -16,12 +15,14 @@ import {followedRequests, noteForNotices, refreshNotices} from './notices.js';
 import {countWaiting, mayHave} from './open_lists.js';
 import {hasFailedLoad, load, reloader} from './reloads.js';
 import {requestPage} from './request_page.js';
+import {isOwn} from './request_text.js';
 import {addressOf, currentPath, discardPage, mayChangePage, redrawPage, refreshPage, requestsOfPage, startRouter} from './router.js';
 import {secretPage} from './secret_page.js';
 import {secretsPage, startsAtSecrets} from './secrets_page.js';
 import {holds, me, startSession} from './session.js';
 import {severalPage} from './several_page.js';
 import {followShortcut, showShortcuts} from './shortcuts.js';
+import {similarPage} from './similar_page.js';
 import {setTitleCount} from './title.js';
 
 /**
@@ -36,7 +37,7 @@ function pageAt(path) {
   if (path === 'secrets') return query.get('view') === 'known-values' ? knownValuesPage() : secretsPage();
   if (path.startsWith('secrets/')) return secretPage(path.slice('secrets/'.length));
   if (query.get('view') === 'account') return accountPage();
-  return query.has('alike') ? alikePage() : listPage();
+  return query.has('similar') ? similarPage() : listPage();
 }
 
 function showHeader() {
@@ -74,6 +75,12 @@ function needsPolling() {
   return !onPage || mayHave.emergency || mayHave.wanted || [...onPage, ...listedRequests(), ...followedRequests()].some(changesUnheard);
 }
 
+/**
+ * Requesters get no events for other people's requests, and nobody gets one for a change in the store, which makes an undo outdated.
+ * @param {AccessRequest} request
+ */
+const mayGainWarningUnheard = (request) => request.status === 'pending' && (isOwn(request) || Boolean(request.undoes_id));
+
 let isCounting = false;
 
 /**
@@ -94,6 +101,7 @@ function poll() {
     // Redraw anyway, to keep texts such as “5 minutes left” current.
     drawInbox();
     redrawPage();
+    if (requestsOfPage()?.some(mayGainWarningUnheard)) pageLoads.afterChange();
   } else {
     pollsSinceLoad = 0;
     followChange();

@@ -10,7 +10,7 @@ import {visible} from './words.js';
 
 /** @type {Map<string, AccessRequest>} By ID, the oldest first. */
 const followed = new Map();
-/** @type {Set<string>} IDs of batch and set members. Their own page shows them, so they only get a notice if they fail. */
+/** @type {Set<string>} IDs of the requests that were decided together. Their own page shows them, so they only get a notice if they fail. */
 const quiet = new Set();
 /** @type {Set<string>} IDs of the `followed` requests that may have changed since they were last loaded. */
 const stale = new Set();

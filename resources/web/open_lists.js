@@ -1,13 +1,21 @@
 // Loads the lists of the inbox.
-import {countDecisions} from './alike_requests.js';
 import {get, getFirst} from './api.js';
 import {maxListSize, withSummary} from './request_rows.js';
 import {isOpen, isOwn} from './request_text.js';
 import {holds, me} from './session.js';
+import {isSetOpen} from './sets.js';
 import {waitingList} from './waiting_list.js';
 
 export const waitingCache = waitingList(maxListSize);
-const waitingFilter = {may_decide: 'true', with_reviews: 'true'};
+/** Every list has one entry for each set. */
+const folded = {fold_sets: 'true'};
+const waitingFilter = {...folded, may_decide: 'true', with_reviews: 'true'};
+
+/**
+ * Identifies a row across lists, which may represent a set by different members.
+ * @param {AccessRequest} request
+ */
+export const rowId = ({id, set}) => set?.id ?? id;
 
 /**
  * Whether each of these lists may have rows. They are usually empty, so we skip loading one while its last load was empty and no event can have added
@@ -45,7 +53,7 @@ export async function unlessEmpty(name, load) {
  * @returns {Promise<{items: AccessRequest[], hasMore: boolean}>}
  */
 export function getOpen(name, limit, more) {
-  const query = {...name === 'waiting' ? waitingFilter : {may_use_emergency: 'true'}, ...more};
+  const query = {...name === 'waiting' ? waitingFilter : {...folded, may_use_emergency: 'true'}, ...more};
   const load = () => getFirst('requests', query, {limit: maxListSize, maxPages: limit / 10});
   if (more?.search) return load();
   return name === 'waiting' ? waitingCache.load(query) : unlessEmpty(name, load);
@@ -67,27 +75,28 @@ export async function findOpen(name, limit, filter) {
  * @param {Record<string, string>} filter
  */
 export async function findPast(isMine, limit, filter) {
-  const whose = {...filter, ...withSummary, ...isMine ? {requester_id: me().id} : {decided_by_me: 'true'}};
+  const whose = {...filter, ...folded, ...withSummary, ...isMine ? {requester_id: me().id} : {decided_by_me: 'true'}};
   /**
    * Load requests that need the user's attention separately, so that they are shown even if there are many newer ones.
    * @type {[{items: AccessRequest[], hasMore: boolean}, AccessRequest[], AccessRequest[]]}
    */
   const [newest, tasks, accesses] = await Promise.all([getFirst('requests', whose, {limit, maxPages: limit / 10}),
     isMine ? get('requests', {...whose, awaits_me: 'true'}) : [],
-    get('requests', {...filter, ...withSummary, running_access: 'true', limit: String(maxListSize)})]);
-  const all = [...new Map([...newest.items, ...tasks].map((each) => [each.id, each])).values()];
-  const rank = (/** @type {AccessRequest} */ request) => isMine ? Number(tasks.some(({id}) => id === request.id)) + Number(isOpen(request)) : 0;
+    get('requests', {...filter, ...folded, ...withSummary, running_access: 'true', limit: String(maxListSize)})]);
+  const all = [...new Map([...newest.items, ...tasks].map((each) => [rowId(each), each])).values()];
+  const rank = (/** @type {AccessRequest} */ request) =>
+    isMine ? Number(tasks.includes(request)) + Number(isOpen(request) || Boolean(request.set && isSetOpen(request.set))) : 0;
   // Other people's access normally appears under “Decided”. Users who can't approve don't have that tab, so they see it here.
   const runs = accesses.filter((each) => isOwn(each) === isMine || !holds('secret.approve'));
-  return {requests: all.filter(({id}) => !runs.some((each) => each.id === id)).sort((one, other) => rank(other) - rank(one)),
+  return {requests: all.filter((request) => !runs.map(rowId).includes(rowId(request))).sort((one, other) => rank(other) - rank(one)),
     running: runs, hasOlder: newest.hasMore};
 }
 
 /** Counts the waiting decisions. Bypasses the cache, which relies on events. */
-export const countWaiting = async () => countDecisions((await getFirst('requests', waitingFilter, {limit: maxListSize, maxPages: 1})).items);
+export const countWaiting = async () => (await getFirst('requests', waitingFilter, {limit: maxListSize, maxPages: 1})).items.length;
 
 export async function findAwaited() {
   if (!holds('secret.request')) return new Set();
-  const {items} = await unlessEmpty('mine', () => getFirst('requests', {awaits_me: 'true'}, {limit: maxListSize, maxPages: 1}));
-  return new Set(items.map(({id}) => id));
+  const {items} = await unlessEmpty('mine', () => getFirst('requests', {...folded, awaits_me: 'true'}, {limit: maxListSize, maxPages: 1}));
+  return new Set(items.map(rowId));
 }

@@ -1,11 +1,11 @@
 // The read-only parts of a request's page.
-import {accessText} from './access.js';
+import {accessTag, accessText} from './access.js';
 import {undoText} from './change_text.js';
 import {h, tag} from './dom.js';
-import {keyState, keySummary} from './key_changes.js';
-import {askedHint, keyTable, randomText} from './key_table.js';
+import {keyState} from './key_changes.js';
+import {askedHint} from './key_table.js';
 import {prose} from './links.js';
-import {missedTimeText, warningRemarks, withLocalTimes} from './request_text.js';
+import {laterTag, levelTags, productionTag, sentenceParts, withLocalTimes} from './request_text.js';
 import {ago, exact, planned, timeLeft} from './time.js';
 import {findingMarks} from './value_checks.js';
 import {nameText, personText, storeText, typesWithValueKey, valueKey, visible} from './words.js';
@@ -26,7 +26,14 @@ export const timeAgo = (time) => h('time', {class: 'hint', datetime: time, title
  * Wraps user-written content in a scrolling box, so that a long text can't push the warnings out of view.
  * @param {...Child} content
  */
-const userText = (...content) => h('div', {class: 'user-text', tabindex: 0}, ...content);
+export const userText = (...content) => h('div', {class: 'user-text', tabindex: 0}, ...content);
+
+/**
+ * Returns the first line of a dialog about one request.
+ * @param {AccessRequest} request
+ */
+export const subjectLine = (request) =>
+  h('p', {}, ...sentenceParts(request, (name) => h('strong', {}, name)), ' ', productionTag(request), ' ', laterTag(request), accessTag(request));
 
 /**
  * Shows the requester's reason. Their email address is always included, because users can take a colleague's name.
@@ -59,26 +66,26 @@ export const colleagueComments = (request) => (request.colleague_comments ?? [])
   commentHeader(comment, comment.request_id === request.id ? 'commented' : 'commented on the previous request'), userText(prose(comment.text)),
   hasSinceApproved(request, comment) && h('p', {}, h('strong', {}, `${nameText(comment.author_name)} has since approved this request.`))));
 
+/** @param {AccessRequest} request */
+export const correctionBlock = ({correction}) => Boolean(correction?.changes.length) &&
+  h('div', {class: 'remark accent correction'}, h('p', {class: 'hint'}, 'Changes since the previous request'),
+    h('ul', {}, ...(correction?.changes ?? []).map((text) => h('li', {}, withLocalTimes(text)))));
+
 /**
- * Shows what a correction changed, and the comments on the previous request. The newest comment comes first, because the others may scroll out of
- * view.
+ * Shows the comments on the request that this one corrects. The newest comes first, because the others may scroll out of view.
  * @param {AccessRequest} request
  */
-export function correctionBlocks({correction, colleague_comments: shownAbove = []}) {
-  if (!correction) return [];
-  const {changes} = correction;
-  const comments = correction.comments.filter(({id}) => !shownAbove.some((each) => each.id === id));
-  return [changes.length > 0 && h('div', {class: 'remark accent correction'}, h('p', {class: 'hint'}, 'Changes since the previous request'),
-    h('ul', {}, ...changes.map((text) => h('li', {}, withLocalTimes(text))))),
-  comments.length > 0 && h('div', {class: 'remark warning earlier-comments'}, h('p', {class: 'hint'}, 'Comments on the previous request'),
-    userText(...comments.reverse().flatMap((comment) => [commentHeader(comment), prose(comment.text)])))];
+export function earlierComments({correction, colleague_comments: shownAbove = []}) {
+  const comments = (correction?.comments ?? []).filter(({id}) => !shownAbove.some((each) => each.id === id));
+  return comments.length > 0 && h('div', {class: 'remark warning earlier-comments'}, h('p', {class: 'hint'}, 'Comments on the previous request'),
+    userText(...comments.reverse().flatMap((comment) => [commentHeader(comment), prose(comment.text)])));
 }
 
 /**
- * Shows the request's keys on one line. Batches mostly replace keys, so only sets show the “replaced” tag.
+ * Shows the request's keys on one line. Similar requests mostly replace keys, so only sets show the “replaced” tag.
  * @param {AccessRequest} request
  */
-export function shortKeys(request) {
+function shortKeys(request) {
   const generated = Object.keys(request.generated_values ?? {});
   const isPlain = typesWithValueKey.includes(request.location.provider_type) && request.target_keys.join() === valueKey;
   return request.target_keys.map((key) => {
@@ -92,29 +99,22 @@ export function shortKeys(request) {
 }
 
 /**
- * Returns the warnings and comments that every confirmation dialog shows.
- * @param {AccessRequest} request
+ * Returns the tags that need a closer look, and that all the requests have.
+ * @param {AccessRequest[]} all
  */
-export function warningsToDecide(request) {
-  return [Boolean(missedTimeText(request)) && h('p', {class: 'remark accent'}, missedTimeText(request)), ...warningRemarks(request),
-    ...colleagueComments(request), ...correctionBlocks(request)];
-}
-
-/** @param {AccessRequest} request */
-const dueNote = ({due_at: due}) => due && h('p', {}, `After this change, the secret will be due on ${exact(due)}.`);
-
-/** @param {AccessRequest} request */
-export const keysToDecide = (request) => [keyTable(request), dueNote(request), undoText(request) && h('p', {}, undoText(request))];
+export const sharedTags = (all) => all[0].summary.tags.filter(({text, level}) => level !== 'info' &&
+  all.every(({summary}) => summary.tags.some((each) => each.text === text)));
 
 /**
- * Returns the remaining details for a request whose keys are shown inline, next to its name.
+ * Returns what follows a secret's name in a list of requests that are decided together: its keys, and tags for whatever needs a closer look.
  * @param {AccessRequest} request
+ * @param {AccessRequest[]} all The requests in that list.
  */
-export function shortFacts(request) {
-  const random = new Set(Object.values(request.generated_values ?? {}).map(randomText));
-  return [dueNote(request), request.value_checks && h('p', {class: 'hint'}, request.value_checks.summary_text),
-    request.key_changes?.keys.length === 0 && h('p', {class: 'hint'}, keySummary(request.key_changes)),
-    random.size > 0 && h('p', {class: 'hint'}, `Random values will have ${[...random].join(' or ')}.`)];
+export function memberLine(request, all) {
+  // Omit redundant tags. Those that all requests have are shown above the list, and the keys show what is wrong with their values.
+  const shared = sharedTags(all).map(({text}) => text);
+  const tags = request.summary.tags.filter(({text, code, level}) => level !== 'info' && code !== 'value_problem' && !shared.includes(text));
+  return [...shortKeys(request), ...levelTags(tags).map((each) => h('span', {}, ' ', each))];
 }
 
 /** @param {AccessRequest} request */

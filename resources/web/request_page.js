@@ -2,7 +2,7 @@
 // For a member of a set, the whole set comes first.
 import {accessLeft} from './access.js';
 import {get, getWithApprovers, isProblem, poster} from './api.js';
-import {addComment, approve, approveInEmergency, callEmergency, closeReview, endAccess, reject, withdraw} from './decisions.js';
+import {decide} from './decision.js';
 import {button, fill, h, heading, setText, update} from './dom.js';
 import {canRepeatSet, draftOf, openForm, openSetForm} from './drafts.js';
 import {isStep, mayChangeRequest} from './event_effects.js';
@@ -10,21 +10,22 @@ import {closeDialogs, faultLine, runner} from './forms.js';
 import {followInbox, onwardLink, showListOf} from './inbox.js';
 import {keyTable} from './key_table.js';
 import {forBrowsers, lockRemark} from './locked.js';
-import {follow, seen} from './notices.js';
+import {seen} from './notices.js';
 import {projectName} from './project_names.js';
+import {addComment, callEmergency, endAccess} from './request_dialogs.js';
 import {details, optionalFacts, reasonBlock, timeAgo} from './request_facts.js';
-import {batchOffer, linkOffers, links, remarks, secretLink, sentence} from './request_parts.js';
-import {approvalEffect, createsDatabaseUser, deletesOrRestores, firstRequestText, isOpen, isOwn, progressText, resultTone,
+import {linkOffers, links, remarks, secretLink, sentence, similarOffer} from './request_parts.js';
+import {approvalEffect, createsDatabaseUser, deletesOrRestores, firstRequestText, isOpen, isOwn, levelTags, progressText, resultTone,
   reviewText, secretText, statusTag, summaryTags, withLocalTimes} from './request_text.js';
 import {revealedValues} from './reveal.js';
 import {navigate, reloadData, reloadSoon, scrollToTop} from './router.js';
 import {me} from './session.js';
-import {approveSet} from './set_decisions.js';
-import {setButtons, setPanel} from './set_panel.js';
-import {isSetOpen, loadMembers, loadMembersToDecide, setSentence, setTags, sharedPlace} from './sets.js';
+import {setButtons, setPanel, sharedWarnings} from './set_panel.js';
+import {isSetOpen, loadWholeSet, setStatusTag} from './sets.js';
 import {threadItems} from './thread.js';
 import {setTitle} from './title.js';
-import {undoAgain, undoOnly} from './undo.js';
+import {canUndoSet, undoAgain, undoOnly, undoSet} from './undo.js';
+import {visible} from './words.js';
 
 /**
  * @template {AccessRequest} Request
@@ -43,7 +44,7 @@ export function requestPage(id) {
   let request;
   /**
    * The result of the last load.
-   * @type {{found: AccessRequest, project: string, events: TimelineEvent[], members: SetMember[], place: string}}
+   * @type {WholeSet & {found: AccessRequest, project: string, events: TimelineEvent[]}}
    */
   let loaded;
   /** True if the user clicked a set's Approve button in the inbox. A URL or the Back button never opens that dialog. */
@@ -60,7 +61,7 @@ export function requestPage(id) {
   const effect = h('p', {class: 'note accent effect', role: 'status'});
   const thread = h('ol', {'class': 'thread', 'aria-label': 'Thread'});
   const reminders = h('div', {'class': 'reminders', 'aria-live': 'polite'});
-  const batchLine = h('div', {class: 'remarks'});
+  const similarLine = h('div', {class: 'remarks'});
   const wholeSet = setPanel();
   const memberTitle = h('div', {class: 'title member-title'});
   const memberActions = h('div', {class: 'buttons member-buttons'});
@@ -68,40 +69,28 @@ export function requestPage(id) {
   const values = revealedValues(id, () => drawState());
   const fault = faultLine();
   const body = h('div', {class: 'request', hidden: true}, progress, fault, notes, values.element, change, thread,
-    effect, memberActions, reminders, batchLine, h('details', {class: 'details'}, h('summary', {}, 'Details'), detailList));
+    effect, memberActions, reminders, similarLine, h('details', {class: 'details'}, h('summary', {}, 'Details'), detailList));
   const actions = h('div', {class: 'buttons'});
   const run = runner(fault, actions);
   const post = poster();
 
-  /** @param {(request: AccessRequest) => Promise<AccessRequest | undefined>} decision */
-  async function decide(decision) {
-    const decided = await decision(request);
-    if (decided) {
-      hasVoted = decision !== withdraw && decision !== approveInEmergency;
-      if (decision !== closeReview) follow(decided);
+  /**
+   * Decides the request, or its whole set unless `isAlone`.
+   * @param {DecisionAction} action
+   */
+  const decideShown = (action, isAlone = false) => run(async () => {
+    const {set} = request;
+    const note = 'This request is part of a set. This decision leaves the others as they are.';
+    const decided = await (set && isAlone ? decide(action, [request.id], {isAlone, note}) : decide(action, [set?.id ?? request.id]));
+    if (decided.length > 0 && !isClosed) {
+      hasVoted = action !== 'withdraw' && (action !== 'emergency' || Boolean(set) && !isOwn(request));
       // Hide the decision buttons until the reload arrives, so that the same decision isn't offered again.
       ++lastLoad;
-      request = withoutDecisions(decided);
+      loaded = {...loaded, members: loaded.members.map(withoutDecisions)};
+      request = withoutDecisions(set ? request : decided[0]);
       drawState();
       // Scroll to the top, where the result is shown.
-      if (!isClosed) scrollToTop();
-    }
-    reloadData();
-  }
-
-  /** @param {import('./set_panel.js').SetDecision} decision */
-  const decideSet = (decision) => run(async () => {
-    const {set} = /** @type {SetMember} */ (request);
-    // Reload the members first, because the page may be five minutes old.
-    const members = await loadMembersToDecide(set.id);
-    if (!isClosed && members.length > 0 && await decision(members)) {
-      hasVoted = !isOwn(request);
-      // Hide the decision buttons until the reload arrives, so that the same decision isn't offered again.
-      ++lastLoad;
-      loaded = {...loaded, members: members.map(withoutDecisions)};
-      request = withoutDecisions(request);
-      drawActions();
-      if (!isClosed) scrollToTop();
+      scrollToTop();
     }
     reloadData();
   });
@@ -128,9 +117,13 @@ export function requestPage(id) {
       line(onCall, mayCall && button('This is urgent…', () => callEmergency(request).then(reloadData))));
   }
 
+  /** @param {RequestSet} set */
+  const setTags = (set) =>
+    [...levelTags(loaded.members.flatMap(({summary}) => summary.tags).filter(({level}) => level !== 'info')), setStatusTag(set, loaded.members)];
+
   function drawState() {
     const {set} = request;
-    update(tags, ...set ? setTags(set, loaded.members) : [...summaryTags(request), statusTag(request)],
+    update(tags, ...set ? setTags(set) : [...summaryTags(request), statusTag(request)],
       h('span', {class: 'hint'}, 'Requested ', timeAgo(request.created_at), firstRequestText(request) && ` · ${firstRequestText(request)}`));
     // After the last reveal, the server has no values left and the request is closed, but this page still holds them.
     const isBelow = values.hasAny() && !isOpen(request);
@@ -142,10 +135,10 @@ export function requestPage(id) {
   }
 
   function decisionButtons() {
-    return [request.may_cancel && button('Withdraw…', () => decide(withdraw)),
-      request.may_reject && !isOwn(request) && button('Reject…', () => decide(reject), {'aria-keyshortcuts': 'R'}),
-      request.may_use_emergency && button('Emergency…', () => decide(approveInEmergency), {'aria-keyshortcuts': 'E'}),
-      request.may_decide && button('Approve…', () => decide(approve), {'class': 'primary', 'aria-keyshortcuts': 'A'})];
+    return [request.may_cancel && button('Withdraw…', () => decideShown('withdraw')),
+      request.may_reject && !isOwn(request) && button('Reject…', () => decideShown('reject'), {'aria-keyshortcuts': 'R'}),
+      request.may_use_emergency && button('Emergency…', () => decideShown('emergency'), {'aria-keyshortcuts': 'E'}),
+      request.may_decide && button('Approve…', () => decideShown('approve'), {'class': 'primary', 'aria-keyshortcuts': 'A'})];
   }
 
   /** Returns the buttons for what can follow a decision, such as an undo or a review. In a set, they apply only to this member. */
@@ -153,28 +146,30 @@ export function requestPage(id) {
     const revealsAgain = request.may_reveal_again && !isOpen(request) && Boolean(accessLeft(request));
     const only = request.set ? ` only ${secretText(request)}` : '';
     const isWrittenMember = request.set && request.type === 'patch' && request.status === 'executed';
-    return [request.may_review && button(`Review${only}…`, () => decide(closeReview), request.set ? {} : {'class': 'primary', 'aria-keyshortcuts': 'E'}),
+    return [request.may_review && button(`Review${only}…`, () => decideShown('review', true),
+      request.set ? {} : {'class': 'primary', 'aria-keyshortcuts': 'E'}),
       request.may_end_access && Boolean(accessLeft(request)) && button('End access…', () => run(() => endAccess(request).finally(reloadData))),
       revealsAgain && button(createsDatabaseUser(request) ? 'Get another user' : 'Reveal again', () => run(revealAgain), {class: 'primary'}),
-      request.may_undo && button(`Undo${only}…`, () => undoOnly(request), {class: request.set && 'quiet'}),
+      request.may_undo && !request.set?.open_undo_id && button(`Undo${only}…`, () => undoOnly(request), {class: request.set && 'quiet'}),
       isOwn(request) && !isOpen(request) && !revealsAgain && !request.corrected_by_id && !request.order && !deletesOrRestores(request) &&
         !isWrittenMember && !canRepeatSet(loaded.members) && button(`Request${only} again`, again)];
   }
 
   function drawActions() {
-    update(batchLine, request.may_decide && batchOffer(request));
+    update(similarLine, request.may_decide && similarOffer(request));
     const correct = request.may_correct && button('Correct…', again);
     const onward = hasVoted && ![request, ...loaded.members].some((each) => each.may_decide || each.set && each.may_review) && onwardLink();
     if (request.set) update(memberActions, correct, ...followUpButtons());
     const repeatSet = canRepeatSet(loaded.members) && button('Request set again', () => openSetForm(loaded.members));
-    update(actions, ...request.set ? setButtons(loaded.members, decideSet) : [correct, ...decisionButtons(), ...followUpButtons()], repeatSet, onward);
+    const undo = !request.set?.open_undo_id && canUndoSet(loaded.members) && button('Undo set…', () => run(() => undoSet(loaded.members)));
+    update(actions, ...request.set ? setButtons(loaded.members, decideShown) : [correct, ...decisionButtons(), ...followUpButtons()], undo, repeatSet, onward);
   }
 
   /** @param {SetMember} member */
   function drawSet(member) {
-    update(title, h('span', {}, setSentence(member, loaded.place)));
+    update(title, h('span', {}, visible(loaded.sentence)));
     if (!memberTitle.isConnected) body.prepend(wholeSet.element, memberTitle);
-    wholeSet.draw(member, loaded.members);
+    wholeSet.draw(member, loaded);
     update(memberTitle, h('h2', {}, secretLink(member)));
   }
 
@@ -182,7 +177,7 @@ export function requestPage(id) {
     if (body.hidden) return;
     if (request.set) drawSet(/** @type {SetMember} */ (request));
     else update(title, sentence(request));
-    update(notes, !request.set && reasonBlock(request), lockRemark(loaded.found), ...linkOffers(request), ...remarks(request));
+    update(notes, !request.set && reasonBlock(request), lockRemark(loaded.found), ...linkOffers(request), ...remarks(request, sharedWarnings(loaded)));
     values.showNote(withLocalTimes(request.database_users?.filter((user) => user.request_id === request.id).pop()?.text ?? ''));
     const facts = optionalFacts(request);
     update(change, keyTable(request), facts.some(Boolean) && h('dl', {class: 'optional-facts'}, ...facts));
@@ -208,10 +203,10 @@ export function requestPage(id) {
       /** @type {AccessRequest} */
       const found = await getWithApprovers(id);
       const hasValues = isOwn(found) && !found.order && found.type === 'read' && (found.status === 'executed' || !values.element.hidden);
-      const [project, events, members] = await Promise.all([projectName(found.target_scope.project_id), get(`requests/${id}/timeline`),
-        found.set ? loadMembers(found.set.id) : [], hasValues && values.load()]);
+      const [project, events, whole] = await Promise.all([projectName(found.target_scope.project_id), get(`requests/${id}/timeline`),
+        found.set ? loadWholeSet(/** @type {SetMember} */ (found)) : {sentence: '', concerns: [], members: []}, hasValues && values.load()]);
       // Take the set's state from the members, so that it matches the list that we show.
-      return {found: {...found, set: members[0]?.set ?? found.set}, project, events, members, place: await sharedPlace(found)};
+      return {...whole, found: {...found, set: whole.members[0]?.set ?? found.set}, project, events};
     } catch (error) {
       if (isProblem(error, 'not_found', 'invalid_id')) return undefined;
       throw error;
@@ -240,7 +235,7 @@ export function requestPage(id) {
     setTitle(secretText(request));
     if ([request, ...loaded.members].some((each) => each.key_changes?.is_refreshing)) reloadSoon();
     draw();
-    if (opensDialog && loaded.members.some((each) => each.may_decide)) decideSet(approveSet);
+    if (opensDialog && loaded.members.some((each) => each.may_decide)) decideShown('approve');
     opensDialog = false;
   }
 

@@ -2,9 +2,7 @@
 import {h, tag} from './dom.js';
 import {isOwn, requesterName, secretText, statusTag, summaryTags} from './request_text.js';
 import {addressOf} from './router.js';
-import {memberTag} from './sets.js';
 import {exact, shortAge, timeLeft} from './time.js';
-import {counted} from './words.js';
 
 /** The maximum number of items that the API returns at once. */
 export const maxListSize = 1000;
@@ -22,11 +20,9 @@ export const withSummary = {with_summary: 'true'};
  */
 
 /** @param {AccessRequest} request */
-function votes({status, approve_count: given, required_approvals: needed, quorum, set}) {
+function votes({status, approve_count: given, required_approvals: needed, quorum}) {
   const title = `${given} of ${needed} approvals${quorum?.waits_for ? `, waiting for ${quorum.waits_for}` : ''}`;
-  // A set's row also shows a count of secrets, so spell out that this one counts approvals.
-  const text = `${given} of ${set ? counted(needed, 'approval') : needed}`;
-  return status === 'pending' && needed > 0 && h('span', {'role': 'img', 'aria-label': title, title}, text);
+  return status === 'pending' && needed > 0 && h('span', {'role': 'img', 'aria-label': title, title}, `${given} of ${needed}`);
 }
 
 /** @param {RowParts} parts */
@@ -47,8 +43,7 @@ export function rowLink({path, request, action, place, tags, isCurrent = false})
 export function row(request, isCurrent, awaitsReply) {
   const tags = request.summary.tags.filter(({code}) => !awaitsReply || code !== 'comment');
   return h('li', {}, rowLink({path: `requests/${request.id}`, request, action: request.summary.action, place: secretText(request), isCurrent,
-    tags: [awaitsReply && tag('needs reply', 'warning'), ...summaryTags({...request, summary: {...request.summary, tags}}),
-      statusTag(request), request.set && memberTag(request.set)]}));
+    tags: [awaitsReply && tag('needs reply', 'warning'), ...summaryTags({...request, summary: {...request.summary, tags}}), statusTag(request)]}));
 }
 
 /** @param {string} title */

@@ -31,11 +31,6 @@ export const secretText = (request) => visible(request.secret_name);
 /** @param {AccessRequest} request */
 export const requesterName = (request) => nameText(request.requester_name ?? 'the requester');
 
-/** @param {AccessRequest} request */
-export function actionText(request) {
-  return request.summary.action.replace(/^./, (letter) => letter.toUpperCase());
-}
-
 /**
  * Returns the server's sentence about who asks for what.
  * @param {AccessRequest} request
@@ -73,6 +68,8 @@ export const reviewText = ({emergency}) => emergency && !emergency.reviewed_at ?
  */
 export const resultTone = (request) => reviewText(request) ? 'bad' : toneOf(request);
 
+export const statusName = (/** @type {string} */ status) => status === 'cancelled' ? 'withdrawn' : status;
+
 /**
  * Returns a tag for the request's status, unless its vote count, its access or another tag already shows that.
  * @param {AccessRequest} request
@@ -80,10 +77,9 @@ export const resultTone = (request) => reviewText(request) ? 'bad' : toneOf(requ
 export function statusTag(request) {
   if (request.status === 'pending' || request.undo) return false;
   if (accessLeft(request)) return accessTag(request);
-  const label = request.status === 'cancelled' ? 'withdrawn' : request.status;
   // In a set, reserve red for the members that failed. An unreviewed emergency has its own tag.
   const isPlain = hasFailedRollout(request) || request.set && request.status === 'executed' && reviewText(request);
-  return tag(isReadyToReveal(request) ? 'ready to reveal' : label, isPlain ? 'plain' : resultTone(request));
+  return tag(isReadyToReveal(request) ? 'ready to reveal' : statusName(request.status), isPlain ? 'plain' : resultTone(request));
 }
 
 /** @param {AccessRequest} request */
@@ -94,6 +90,9 @@ export function productionTag(request) {
 /** @type {Record<string, Tone | undefined>} */
 const levels = {warning: 'warning', danger: 'bad'};
 
+/** @param {string} level The level of a tag, warning or concern. */
+export const levelTone = (level) => levels[level] ?? 'plain';
+
 /** @param {Tag} apiTag */
 const rankOf = ({level}) => ['warning', 'danger'].indexOf(level);
 
@@ -103,7 +102,7 @@ const rankOf = ({level}) => ['warning', 'danger'].indexOf(level);
  */
 export function levelTags(tags) {
   return [...new Map(tags.map((each) => [each.text, each])).values()].sort((one, other) => rankOf(other) - rankOf(one))
-    .map(({text, level, code}) => tag(text, code === 'production' ? 'production' : levels[level] ?? 'plain'));
+    .map(({text, level, code}) => tag(text, code === 'production' ? 'production' : levelTone(level)));
 }
 
 /**
@@ -168,25 +167,16 @@ export function warningText(request, code) {
  * @param {Warned} request
  * @param {string} code One of its warnings.
  */
-export const warningLevel = (request, code) => request.warning_levels?.[request.warnings.indexOf(code)] ?? 'danger';
+const warningLevel = (request, code) => request.warning_levels?.[request.warnings.indexOf(code)] ?? 'danger';
 
 /**
  * @param {Warned} request
  * @param {string[]} [codes] Some of its warnings.
  */
 export function warningRemarks(request, codes = request.warnings) {
-  const toneOfCode = (/** @type {string} */ code) => code === 'deletes_secret' ? 'bad' : levels[warningLevel(request, code)] ?? 'plain';
+  const toneOfCode = (/** @type {string} */ code) => code === 'deletes_secret' ? 'bad' : levelTone(warningLevel(request, code));
   // Skip the undo warning, because the title and the keys already show that the request is an undo.
   return codes.filter((code) => code !== 'undoes_a_change').map((code) => h('p', {class: `remark ${toneOfCode(code)}`}, warningText(request, code)));
-}
-
-/**
- * Explains why the user can't vote on the request.
- * @param {AccessRequest} request
- */
-export function whyNoVote(request) {
-  if (request.status !== 'pending') return progressText(request);
-  return request.warnings.includes('stricter_rule') ? warningText(request, 'stricter_rule') : 'It is not waiting for your vote.';
 }
 
 /** @param {AskedValue} value */

@@ -7,7 +7,7 @@ import {button, h, setText, update} from './dom.js';
 import {envLine} from './env_text.js';
 import {Cancelled, faultLine, runner} from './forms.js';
 import {reloadData} from './router.js';
-import {secondsUntil} from './time.js';
+import {maxClockError, secondsUntil} from './time.js';
 import {download} from './value_files.js';
 import {counted, visible} from './words.js';
 
@@ -68,7 +68,8 @@ export function revealedValues(requestId, wiped) {
   let isWatched = false;
 
   const nameOf = (/** @type {Wrap} */ wrap) => visible(wrap.key_name ?? 'Value');
-  const waits = (/** @type {Wrap} */ wrap) => !held.has(wrap.id) && (asked.has(wrap.id) || !wrap.consumed && secondsUntil(wrap.expires_at) > 0);
+  // Ending access makes the values expire at that moment, which is still in the future if our clock is slow.
+  const waits = (/** @type {Wrap} */ wrap) => !held.has(wrap.id) && (asked.has(wrap.id) || !wrap.consumed && secondsUntil(wrap.expires_at) > maxClockError);
 
   /** @param {Wrap[]} wanted */
   async function reveal(wanted) {

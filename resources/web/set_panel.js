@@ -1,92 +1,96 @@
 // The top of a set member's page: the state of the whole set, each secret in it, and the buttons that decide it.
-import {hasCommentOrProblem, needsAttention, otherApproversText} from './alike_requests.js';
+import {concernRemark} from './decision_view.js';
 import {button, h, setText, tag, update} from './dom.js';
-import {reasonBlock, shortKeys} from './request_facts.js';
-import {isOwn, levelTags, progressText, secretText, statusTag} from './request_text.js';
+import {memberLine, reasonBlock} from './request_facts.js';
+import {isOwn, progressText, secretText, statusTag} from './request_text.js';
 import {addressOf} from './router.js';
-import {approveSet, approveSetInEmergency, emergencyMembers, rejectSet, reviewSet, withdrawSet} from './set_decisions.js';
-import {isSetOpen, setProgressText, setTone} from './sets.js';
-import {canUndoSet, undoSet} from './undo.js';
+import {me} from './session.js';
+import {setProgressText, setTone} from './sets.js';
 import {counted} from './words.js';
 
-/** @typedef {(members: SetMember[]) => Promise<boolean>} SetDecision */
+/**
+ * Returns what went wrong with a member, or an empty string.
+ * @param {AccessRequest} member
+ */
+const failureText = (member) => member.status === 'failed' || member.outcome === 'unknown' || member.rollout_failure
+  ? [progressText(member), member.what_to_check].filter(Boolean).join(' ') : '';
 
 /** @param {AccessRequest} member */
-const hasFailed = (member) => member.status === 'failed' || member.outcome === 'unknown' || Boolean(member.rollout_failure);
+const hasOwnApproval = ({status, approvals}) => status === 'pending' && Boolean(approvals?.some((vote) => vote.approver_id === me().id));
 
 /**
- * Sorts failures first, then the members that need attention, then the open reviews, because a long list scrolls.
- * @template {AccessRequest} Member
- * @param {Member[]} members
+ * Returns the warnings that several members have. The panel shows them once, so a member's own remarks leave them out.
+ * @param {WholeSet} whole
  */
-export function inPageOrder(members) {
-  const rank = (/** @type {Member} */ each) =>
-    [hasFailed(each), each.status === 'pending' ? needsAttention(each) : hasCommentOrProblem(each), each.may_review, true].findIndex(Boolean);
-  return [...members].sort((one, other) => rank(one) - rank(other));
-}
+export const sharedWarnings = ({concerns}) => concerns.filter((each) => each.kind === 'warning' && each.request_ids.length > 1);
 
 /**
  * @param {SetMember} member
+ * @param {SetMember[]} members
  * @param {boolean} isCurrent
+ * @param {string} failure
  */
-function memberItem(member, isCurrent) {
-  // Omit redundant tags. The title already says that the set is for production, and the keys show what is new or wrong with them.
-  const tags = member.summary.tags.filter(({code, level}) => level !== 'info' && code !== 'production' && code !== 'value_problem');
+function memberItem(member, members, isCurrent, failure) {
   const state = member.status !== 'pending' ? statusTag(member)
     : member.set.needs_approval < member.set.size && h('span', {class: 'hint'}, member.waits_for_set ? 'waiting for the rest' : 'needs approval');
   return h('li', {'aria-current': isCurrent && 'true'},
-    h('span', {}, h('a', {'href': addressOf(`requests/${member.id}`), 'data-key': member.id}, secretText(member)), ...shortKeys(member)),
-    h('span', {class: 'tags'}, ...levelTags(tags), member.hasOwnApproval && tag('you approved', 'accent'), state),
-    hasFailed(member) && h('p', {class: 'fault'}, [progressText(member), member.what_to_check].filter(Boolean).join(' ')));
+    h('span', {}, h('a', {'href': addressOf(`requests/${member.id}`), 'data-key': member.id}, secretText(member)), ...memberLine(member, members)),
+    h('span', {class: 'tags'}, hasOwnApproval(member) && tag('you approved', 'accent'), state), failure && h('p', {class: 'fault'}, failure));
 }
 
 /**
  * @param {SetMember[]} members
- * @param {(decision: SetDecision) => unknown} decide
+ * @param {(action: DecisionAction) => unknown} decide
  */
 export function setButtons(members, decide) {
   const any = (/** @type {(member: SetMember) => unknown} */ test) => members.some(test);
-  return [any((each) => each.may_cancel) && button('Withdraw set…', () => decide(withdrawSet)),
-    any((each) => each.may_reject && !isOwn(each)) && button('Reject set…', () => decide(rejectSet), {'aria-keyshortcuts': 'R Shift+R'}),
-    emergencyMembers(members).length > 0 && button('Emergency…', () => decide(approveSetInEmergency), {'aria-keyshortcuts': 'E'}),
-    canUndoSet(members) && button('Undo set…', () => decide(undoSet)),
-    any((each) => each.may_review) && button('Review set…', () => decide(reviewSet), {'class': 'primary', 'aria-keyshortcuts': 'E'}),
-    any((each) => each.may_decide) && button('Approve set…', () => decide(approveSet), {'class': 'primary', 'aria-keyshortcuts': 'A Shift+A'})];
+  return [any((each) => each.may_cancel) && button('Withdraw set…', () => decide('withdraw')),
+    any((each) => each.may_reject && !isOwn(each)) && button('Reject set…', () => decide('reject'), {'aria-keyshortcuts': 'R Shift+R'}),
+    any((each) => each.may_use_emergency && !each.waits_for_set) && button('Emergency…', () => decide('emergency'), {'aria-keyshortcuts': 'E'}),
+    any((each) => each.may_review) && button('Review set…', () => decide('review'), {'class': 'primary', 'aria-keyshortcuts': 'E'}),
+    any((each) => each.may_decide) && button('Approve set…', () => decide('approve'), {'class': 'primary', 'aria-keyshortcuts': 'A Shift+A'})];
 }
 
 export function setPanel() {
   const progress = h('p', {class: 'note', role: 'status'});
-  const reason = h('div');
+  const above = h('div', {class: 'remarks'});
   const list = h('ul', {'class': 'members', 'aria-label': 'Secrets in this set'});
-  const others = h('p', {class: 'hint'});
-  const element = h('div', {class: 'remarks whole-set'}, progress, reason, list, others);
+  // The shared notes follow the list, so that they can't push its worst member off a phone's screen.
+  const below = h('div', {class: 'remarks'});
+  const element = h('div', {class: 'remarks whole-set'}, progress, above, list, below);
 
   return {
     element,
     /**
-     * @param {SetMember} request The member in the page's URL. If it has been corrected, it is not among `members`.
-     * @param {SetMember[]} members
+     * @param {SetMember} request The member in the page's URL. If it has been corrected, it is not among the set's members.
+     * @param {WholeSet} whole
      */
-    draw(request, members) {
+    draw(request, whole) {
       const {set} = request;
+      const {members} = whole;
       const isFirstDraw = !progress.textContent;
       const hidden = Object.values(set.counts).reduce((sum, count) => sum + count) - members.length;
-      const decidable = members.filter((each) => each.may_decide).length;
       progress.className = `note ${setTone(set, members)}`;
       // Reads aren't counted, because those that the user approved may no longer be pending.
-      const approved = members.filter((each) => each.hasOwnApproval && each.type === 'patch').length;
+      const approved = members.filter((each) => hasOwnApproval(each) && each.type === 'patch').length;
       setText(progress, setProgressText(set, members) + (approved > 0 ? ` You approved ${approved} of the ${set.size} requests.` : ''));
-      update(reason, reasonBlock(request));
-      update(list, ...inPageOrder(members).map((each) => memberItem(each, each.id === request.id)));
-      setText(others, [hidden > 0 && `This set has ${counted(hidden, 'more secret')} that you don't have permission to view.`,
-        isSetOpen(set) && decidable > 0 && otherApproversText(set, decidable),
-        emergencyMembers(members).length === 0 && members.some((each) => each.may_use_emergency && !each.waits_for_set) &&
-          'Emergency approval must cover the whole set, and you can only give it for some of its secrets.'].filter(Boolean).join(' '));
-      others.hidden = !others.textContent;
-      // Scroll to the current member, unless it is the set's first member. Emails always link to the first member, and their readers should see the
-      // failures and concerns at the top.
+      update(above, set.open_undo_id && h('p', {class: 'remark accent'}, 'An undo has been requested. ',
+        h('a', {href: addressOf(`requests/${set.open_undo_id}`)}, 'Show undo request')), reasonBlock(request));
+
+      const failures = members.map(failureText).filter(Boolean);
+      const countOf = (/** @type {string} */ text) => failures.filter((each) => each === text).length;
+      // Failures come first, because a long list scrolls.
+      update(list, ...[...members.filter(failureText), ...members.filter((each) => !failureText(each))]
+        .map((each) => memberItem(each, members, each.id === request.id, countOf(failureText(each)) === 1 ? failureText(each) : '')));
+      const otherComments = whole.concerns.filter((each) => each.kind === 'comment' && each.level !== 'info' && !each.request_ids.includes(request.id));
+      update(below, hidden > 0 && h('p', {class: 'hint'}, `This set has ${counted(hidden, 'more secret')} that you don't have permission to view.`),
+        ...[...new Set(failures)].filter((text) => countOf(text) > 1)
+          .map((text) => h('div', {class: 'remark bad'}, h('strong', {}, `For ${countOf(text)} secrets`), h('p', {}, text))),
+        ...[...otherComments, ...sharedWarnings(whole)].map(concernRemark));
+      // Scroll to the current member, unless that could hide a failure or a concern at the top.
       const current = /** @type {HTMLElement | null} */ (list.querySelector('[aria-current]'));
-      if (isFirstDraw && current && request.id !== set.id) list.scrollTop = current.offsetTop + current.offsetHeight - list.clientHeight;
+      const isRoutine = failures.length === 0 && whole.concerns.every((each) => each.level === 'info');
+      if (isFirstDraw && current && isRoutine) list.scrollTop = current.offsetTop + current.offsetHeight - list.clientHeight;
     },
   };
 }

@@ -34,8 +34,8 @@ export function showShortcuts() {
  * @param {KeyboardEvent} event
  */
 function keyOf({key, target, ctrlKey, metaKey, altKey, shiftKey}) {
-  // Disable shortcuts while a form is shown, so that a stray key can't discard what the user has typed.
-  if (altKey || document.querySelector('dialog[open], main form')) return '';
+  // Disable shortcuts while a form is shown, so that a stray key can't discard what the user has typed, and while a dialog is loading.
+  if (altKey || document.querySelector('dialog[open], main form, #actions .busy')) return '';
   if (ctrlKey || metaKey) return key === 'k' ? '/' : '';
   if (!(target instanceof Element) || target.matches('input, textarea, select')) return '';
   if (key === 'ArrowDown' || key === 'ArrowUp') return target.closest('#inbox') ? {ArrowDown: 'J', ArrowUp: 'K'}[key] : '';

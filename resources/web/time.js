@@ -1,6 +1,8 @@
 // Formats times, using the server's clock and the user's time zone.
 import {counted} from './words.js';
 
+/** In seconds. We don't correct for a smaller difference from the server's clock. */
+export const maxClockError = 5;
 let serverIsAhead = 0;
 
 /**
@@ -9,7 +11,7 @@ let serverIsAhead = 0;
  */
 export function setServerTime(header) {
   const difference = Date.parse(header ?? '') - Date.now();
-  if (!Number.isNaN(difference)) serverIsAhead = Math.abs(difference) < 5000 ? 0 : difference;
+  if (!Number.isNaN(difference)) serverIsAhead = Math.abs(difference) < maxClockError * 1000 ? 0 : difference;
 }
 
 /** @param {string} time */

@@ -3,6 +3,7 @@
 type Child = Node | string | false | null | undefined;
 type Tone = 'plain' | 'accent' | 'good' | 'warning' | 'bad' | 'muted';
 type KeyMode = 'keys' | 'implied' | 'single';
+type DecisionAction = 'approve' | 'reject' | 'withdraw' | 'emergency' | 'review';
 type View = 'waiting' | 'emergency' | 'mine' | 'decided';
 
 /** TypeScript 4.8 doesn't declare AbortSignal.timeout() yet. */
@@ -193,11 +194,13 @@ interface ValueFinding {
 interface RequestSet {
   id: string;
   size: number;
+  status: string;
+  status_text?: string;
   counts: Record<'pending' | 'approved' | 'executed' | 'failed' | 'rejected' | 'cancelled' | 'expired' | 'unknown', number>;
   needs_approval: number;
   action: string;
   progress_text: string;
-  approval_effect?: string;
+  open_undo_id?: string;
 }
 
 interface AccessRequest extends Warned {
@@ -237,8 +240,6 @@ interface AccessRequest extends Warned {
   quorum?: {groups: GroupVotes[]; missing: number; waits_for?: string; warning?: string};
   possible_approvers?: {people: {display_name: string}[]};
   approvals?: {approver_id: string; decision: string; created_at: string}[];
-  /** Not from the API. `loadMembers` sets it for a pending member that the user has approved. */
-  hasOwnApproval?: boolean;
   may_decide: boolean;
   may_cancel?: boolean;
   may_reject?: boolean;
@@ -268,7 +269,7 @@ interface AccessRequest extends Warned {
   rollout_failure?: string;
   ticket?: string;
   pipeline_text?: string;
-  summary: {action: string; place: string; sentence: string; tags: Tag[]; urgency: number; is_routine: boolean};
+  summary: {action: string; place: string; sentence: string; tags: Tag[]; urgency: number; is_routine: boolean; similarity_key?: string};
   reminders?: {may_remind: boolean; may_call_emergency: boolean; remind_text?: string; emergency_text?: string};
   other_request_id?: string;
   progress_text?: string;
@@ -279,6 +280,52 @@ interface AccessRequest extends Warned {
   values_expire_at?: string;
   expires_at: string;
   created_at: string;
+}
+
+interface DecisionItem {
+  request: AccessRequest;
+  why_not?: string;
+  needs_opt_in: boolean;
+  has_news: boolean;
+}
+
+interface DecisionConcern {
+  kind: string;
+  level: string;
+  code?: string;
+  text: string;
+  quote?: string;
+  request_ids: string[];
+  subject?: string;
+  is_new: boolean;
+}
+
+interface DecisionDetail {
+  label: string;
+  text: string;
+  subject?: string;
+}
+
+/** shared/api/decision.h describes the fields. */
+interface DecisionPreview {
+  token: string;
+  sentence: string;
+  effect_text: string;
+  partial_effect_text?: string;
+  news_text?: string;
+  is_all_or_none: boolean;
+  is_refreshing: boolean;
+  items: DecisionItem[];
+  concerns: DecisionConcern[];
+  details: DecisionDetail[];
+  notes: string[];
+}
+
+/** What a set's page shows. */
+interface WholeSet {
+  sentence: string;
+  concerns: DecisionConcern[];
+  members: SetMember[];
 }
 
 interface Wrap {

@@ -156,7 +156,7 @@ export async function undoSet(members, chosen) {
     h('p', {class: 'note plain'}, 'Undoing reverts the keys to their previous values and removes any keys that the set added. No one sees the values. ' +
       (undoable.length > 1 ? 'This creates a new set, which needs the same approvals as any other change to these secrets.'
         : 'This needs the same approvals as any other change to this secret.')), ...leftOut,
-    h('ul', {class: 'alike'}, ...undoable.map(({member, warnings}, at) => h('li', {},
+    h('ul', {class: 'items'}, ...undoable.map(({member, warnings}, at) => h('li', {},
       h('p', {class: 'choice'}, h('span', {}, h('strong', {}, secretText(member)), ' ', h('code', {}, member.target_keys.map(visible).join(', ')))),
       h('div', {}, ...undoWarnings(warnings), faults[at])))),
     alternative, pinnedField('Reason', justification, reasonHint)];

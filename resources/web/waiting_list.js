@@ -45,7 +45,8 @@ async function reloadSecrets(cache, secretIds, size) {
   let {rows} = cache;
   for (const secretId of secretIds) {
     const {items, hasMore} = await getFirst('requests', {...cache.query, secret_id: secretId}, {limit: size, maxPages: 1});
-    if (hasMore) return undefined;
+    // A set may already be listed, but represented by another member.
+    if (hasMore || items.some(({set}) => set)) return undefined;
     // A secret can have several IDs, and the server returns the requests for all of them.
     const returned = new Set(items.map(({id}) => id));
     rows = [...rows.filter((row) => row.secret_id !== secretId && !returned.has(row.id)),

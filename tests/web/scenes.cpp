@@ -98,6 +98,7 @@ void askForHoursAndRevealAgain(Visitor &person, BrokerFixture &broker)
     person.checkLayout(u"access-end"_s);
     person.press(u"End access"_s);
     person.see(u". Ended."_s);
+    person.expect(u"all('.values li').length > 0 && all('.values button').length === 0"_s);
     QCOMPARE(broker.count("secret_wraps w JOIN access_requests r ON r.id = w.request_id WHERE "
                           "r.access_request_id IS NOT NULL AND w.shredded_at IS NOT NULL"),
              1);
@@ -184,7 +185,8 @@ void useAndReviewEmergency(Visitor &person, BrokerFixture &broker, const QString
     person.expect(u"all('#page .good').length === 0"_s);
     person.checkLayout(u"emergency-request"_s);
     person.press(u"Review…"_s);
-    person.see(u"gave emergency approval without a vote:\n<b>No</b> mail leaves."_s);
+    person.expect(
+        u"/Emergency.*admin.*<b>No<.b> mail leaves/s.test(all('.decision-details')[0].innerText)"_s);
     person.expect(u"all('.key-table th')[0].innerText === 'PASSWORD'"_s);
     person.type(u"Comment"_s, u"It was needed."_s);
     person.checkLayout(u"emergency-review"_s);
@@ -323,7 +325,7 @@ void askOthers(Visitor &person, WebFixture &fixture, const Visit &visit)
     readWarningsOfARequest(person, fixture, visit);
 }
 
-void decideAlike(Visitor &person, WebFixture &fixture, const Visit &visit)
+void decideSimilar(Visitor &person, WebFixture &fixture, const Visit &visit)
 {
     BrokerFixture &broker = *fixture.broker;
     const QJsonObject oneValue{{u"PASSWORD"_s, u"new"_s}};
@@ -337,24 +339,26 @@ void decideAlike(Visitor &person, WebFixture &fixture, const Visit &visit)
     person.see(u"Waiting 8"_s);
     person.see(u"2 to review individually"_s);
     person.expect(u"all('.row').length === 5 && all('.set').length === 1"_s);
-    person.checkLayout(u"alike-list"_s);
+    person.checkLayout(u"similar-list"_s);
     person.press(u"Approve 4…"_s);
     person.see(u"Approve 4 requests"_s);
-    person.checkLayout(u"alike"_s);
+    person.checkLayout(u"similar"_s);
     person.press(u"shop/staging/d"_s);
     ids.append(fixture.submit(u"developer"_s, u"shop/staging/late"_s, oneValue));
     QCOMPARE(broker.post(u"/api/v1/requests/%1/cancel"_s.arg(ids[1]), u"developer"_s).status, 200);
     person.press(u"Approve 3 requests"_s);
-    person.see(u"You approved 2 requests. See the list for what happened to shop/staging/b."_s);
-    person.see(u"Skipped. Withdrawn by "_s);
-    person.checkLayout(u"alike-results"_s);
-    person.press(u"Close"_s);
+    person.see(u"Nothing was submitted."_s);
+    person.expect(
+        u"all('.listed').length === 1 && all('.listed')[0].innerText.includes('staging/b')"_s);
+    person.checkLayout(u"similar-changed"_s);
+    QCOMPARE(broker.statusOf(ids[0]), u"pending"_s);
+    person.press(u"Approve 2 requests"_s);
     person.see(u"wants to change 2 secrets in shop/staging."_s);
     person.see(u"Decided\nSven Okafor"_s);
     person.press(u"Reject all…"_s);
     person.type(u"Reason"_s, u"not now"_s);
     person.press(u"Reject 2 requests"_s);
-    person.see(u"You rejected 2 requests."_s);
+    person.see(u"You approved 2 requests and rejected 2 requests."_s);
     QCOMPARE(broker.statusOf(ids[3]) + broker.statusOf(ids[8]) + broker.statusOf(ids[4]),
              u"rejectedrejectedpending"_s);
 }
@@ -412,6 +416,7 @@ void waitForAGroup(Visitor &person, WebFixture &fixture, const Visit &visit)
     person.see(u"admin (admin@example.org) approved"_s);
     person.checkLayout(u"groups"_s);
     person.press(u"Approve…"_s);
+    person.see(u"Cancel"_s);
     person.see(u"Your role has enough approvals. 1 more approval is needed from “security”."_s);
 }
 

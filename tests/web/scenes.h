@@ -29,8 +29,8 @@ using Visit = std::function<void(const QString &, const QString &)>;
 /// One value comes through a link, and one from a colleague who has a mail about it.
 void askOthers(Visitor &person, WebFixture &fixture, const Visit &visit);
 
-/// Several requests get a vote each, while one is withdrawn and another arrives.
-void decideAlike(Visitor &person, WebFixture &fixture, const Visit &visit);
+/// Similar requests are decided together, while one is withdrawn and another arrives.
+void decideSimilar(Visitor &person, WebFixture &fixture, const Visit &visit);
 
 /// A change fails while its approver looks at the end of its page.
 void approveAndSeeFailure(Visitor &person, WebFixture &fixture, const Visit &visit);

@@ -209,7 +209,7 @@ void noticeAMisspeltKey(Visitor &person, WebFixture &fixture, const Visit &visit
     const QString others = keyWithMarkup + u" replaced, DB_HOST new, "_s;
     const QString expected = u"DB_PASWORD new, "_s + others + u"SMTP_USER removed"_s;
     expectKeyStates(person, expected);
-    person.see(u"A new key looks similar to an existing one."_s);
+    person.see(u"The secret has no key “DB_PASWORD”."_s);
     person.checkLayout(u"keys-approve"_s);
     person.press(u"Cancel"_s);
     person.expect(u"all('.suspicious').length === 1"_s);

@@ -18,23 +18,19 @@ const QString reason = u"The passwords were in a log, OPS-822"_s;
 const QString signInNotice = u"Signing in did not submit your decision."_s;
 
 /// Runs before the page's scripts. `poll()` stands in for the 30-second timer, `votes` has the
-/// bodies of all decisions, and `holdsVote` pauses the next one until `sendVote()`. All calls wait
-/// for the promise `gate`, if there is one.
+/// bodies of all decisions, and `changePreview` can edit each preview before the page gets it.
 const QString spy = uR"({
     const [realInterval, realFetch] = [setInterval, fetch];
     Object.assign(window, {votes: [], paths: [], running: 0});
     window.setInterval = (work, time) => time === 30000 ? void (window.poll = work) : realInterval(work, time);
     window.fetch = async (url, options) => {
         paths.push(url.pathname);
-        if (window.gate) await window.gate;
         if (window.isOffline) throw new TypeError();
-        if (/\/(approve|reject|emergency)$/.test(url.pathname)) {
-            votes.push(JSON.parse(options.body));
-            if (window.holdsVote) await new Promise((resolve) => window.sendVote = resolve);
-            window.holdsVote = false;
-        }
+        if (url.pathname.endsWith('/decisions')) votes.push(JSON.parse(options.body));
         ++running;
-        return realFetch(url, options).finally(() => --running);
+        const reply = await realFetch(url, options).finally(() => --running);
+        const isChanged = window.changePreview && url.pathname.endsWith('/decisions/preview');
+        return isChanged ? Response.json(changePreview(await reply.json())) : reply;
     };
 })"_s;
 
@@ -119,29 +115,31 @@ class TestWebApproval : public QObject
                      "WHERE program = 'Chrome' AND revoked_at IS NULL");
     }
 
-    /// Returns the IDs of three requests that can be approved together.
-    QStringList submitBatch(const QString &name)
+    QStringList addSecrets(const QString &name, int count)
     {
         QStringList refs;
-        for (const char16_t letter : {u'a', u'b', u'c'})
-            refs.append(u"shop/staging/%1-%2"_s.arg(name, QChar(letter)));
+        for (int at = 0; at < count; ++at)
+            refs.append(u"shop/staging/%1-%2"_s.arg(name, QChar(u'a' + at)));
         m_fixture->addSecrets(refs);
+        return refs;
+    }
+
+    QStringList submitSimilar(const QString &name, int count = 3)
+    {
         QStringList ids;
-        for (const QString &ref : refs)
+        for (const QString &ref : addSecrets(name, count))
             ids.append(change(ref));
         return ids;
     }
 
-    /// Adds the warning `other_request_waits` after the page has rechecked the request.
+    /// Adds the warning `other_request_waits` just before the user confirms.
     void confirmWhileAWarningArrives(const QString &button, const QString &ref)
     {
-        m_person->expect(u"window.holdsVote = true"_s);
-        m_person->press(button);
-        m_person->expect(u"window.sendVote"_s);
         m_fixture->submit(u"developer"_s, ref, oneValue);
-        m_person->expect(u"!sendVote()"_s);
-        m_person->see(u"This request has a new warning."_s);
-        m_person->expect(u"all('.remark.bad').length === 1"_s);
+        m_person->press(button);
+        m_person->see(u"has a new warning. Nothing was submitted."_s);
+        m_person->expect(
+            u"all('.remark.bad').length === 1 && all('.remark.bad .tag')[0].innerText === 'New'"_s);
     }
 
     std::unique_ptr<test::WebFixture> m_fixture;
@@ -171,9 +169,15 @@ private Q_SLOTS:
         broker().sql("UPDATE workflow_definitions SET min_approvers = 1, fresh_login_seconds = 0, "
                      "emergency_role_id = NULL");
         for (const QJsonValue each :
-             broker().get(u"/api/v1/requests?status=pending"_s, u"carla"_s).json().toArray())
+             broker()
+                 .get(u"/api/v1/requests?status=pending&fold_sets=true"_s, u"carla"_s)
+                 .json()
+                 .toArray())
             m_fixture->post(each[u"id"].toString(), u"reject"_s, u"carla"_s,
                             {{u"reason"_s, u"Done"_s}});
+        // Confirmations show recent rejections.
+        broker().sql("UPDATE access_requests SET finished_at = now() - interval '30 days' "
+                     "WHERE status = 'rejected'");
     }
 
     void cleanupTestCase()
@@ -219,8 +223,9 @@ private Q_SLOTS:
         for (const QString &text : {u"Dora Novak"_s, u"dora@example.org"_s, reason, objection,
                                     u"Carla Mendes (carla@example.org)"_s})
             person.see(text);
-        person.expect(areInViewInOrder(u".fields"_s, {u".reason"_s, u".remark.bad"_s, u".comment"_s,
-                                                      u".note"_s, u".key-table"_s, u"textarea"_s}));
+        person.expect(
+            areInViewInOrder(u".fields"_s, {u".comment"_s, u".remark.bad"_s, u".decision-details"_s,
+                                            u".note"_s, u".key-table"_s, u"textarea"_s}));
         person.checkLayout(u"confirmation"_s);
     }
 
@@ -244,7 +249,8 @@ private Q_SLOTS:
         test::Visitor &person = visit(u"/requests/"_s + id);
         person.expect(areInViewInOrder(u"#page"_s, {u".reason"_s, u".remark.bad"_s}));
         openDialog(u"Approve…"_s);
-        person.expect(areInViewInOrder(u".fields"_s, {u".reason"_s, u".remark.bad"_s}));
+        person.expect(
+            areInViewInOrder(u".fields"_s, {u".remark.bad"_s, u".decision-details"_s, u".note"_s}));
     }
 
     void newWarningMustBeConfirmedBeforeApprovalIsAccepted_data()
@@ -275,101 +281,147 @@ private Q_SLOTS:
         person.press(button);
         person.expect(
             u"all('.thread .prose').some((each) => each.innerText === 'Agreed by phone')"_s);
-        person.expect(
-            u"votes.map((vote) => `[${vote.seen_warnings}]`).join() === '[],[other_request_waits]'"_s);
+        person.expect(u"votes.length === 2 && votes[0].seen !== votes[1].seen"_s);
     }
 
     void warningFromBackgroundReloadStillNeedsReconfirmation()
     {
-        const QString ref = u"shop/staging/reloaded"_s;
-        m_fixture->addSecrets({ref});
+        const QString ref = addSecrets(u"reloaded"_s, 1).front();
         const QString id = change(ref);
         test::Visitor &person = visit(u"/requests/"_s + id);
-        person.see(u"Approve…"_s);
-        person.expect(
-            u"running === 0 && "
-            u"Boolean(window.gate = new Promise((resolve) => window.openGate = resolve))"_s);
+        person.expect(u"window.changePreview = (preview) => ({...preview, is_refreshing: true})"_s);
         person.press(u"Approve…"_s);
-        person.expect(u"front.matches('.settled')"_s);
+        person.see(u"Approve this request?"_s);
         m_fixture->submit(u"developer"_s, ref, oneValue);
-        person.expect(u"!openGate()"_s);
-        person.expect(u"all('.remark.bad').length === 1"_s);
+        person.expect(u"all('.remark.bad').length === 1 && !(window.changePreview = undefined)"_s);
         person.press(u"Approve"_s);
         person.see(u"This request has a new warning."_s);
-        person.expect(u"votes.length === 0"_s);
+        QCOMPARE(votesOn(id), 0);
         person.press(u"Approve"_s);
-        person.expect(u"String(votes[0]?.seen_warnings) === 'other_request_waits'"_s);
         QTRY_COMPARE(votesOn(id), 1);
     }
 
-    void newWarningBlocksOnlyAffectedRequestInBatch()
+    void secondTapDoesNotApprovePastANewComment_data()
     {
-        const QStringList ids = submitBatch(u"warned"_s);
-        test::Visitor &person = visit(u"/"_s);
-        openDialog(u"Approve 3…"_s);
-        confirmWhileAWarningArrives(u"Approve 3 requests"_s, u"shop/staging/warned-a"_s);
-        person.see(u"You approved 2 requests."_s);
-        QCOMPARE(votesOn(ids[0]), 0);
-        person.press(u"shop/staging/warned-a"_s);
-        person.press(u"Approve 1 request"_s);
-        person.see(u"You approved 3 requests."_s);
-        person.expect(u"String(votes[3].seen_warnings) === 'other_request_waits'"_s);
+        QTest::addColumn<QString>("opener");
+        QTest::addColumn<bool>("usesEnter");
+        QTest::addColumn<int>("delay");
+        QTest::newRow("tap") << u"Approve…"_s << false << 150;
+        QTest::newRow("enter") << u"Approve…"_s << true << 400;
+        QTest::newRow("emergency") << u"Emergency…"_s << false << 400;
+        QTest::newRow("similar") << u"Approve all…"_s << true << 150;
+        QTest::newRow("set") << u"Approve set…"_s << false << 400;
     }
 
-    void onlyInfoLevelWarningsSkipReconfirmation()
+    void secondTapDoesNotApprovePastANewComment()
     {
-        const QJsonValue asksAgain = visit(u"/"_s).browser.evaluate(uR"(
-            const seen = {warnings: [], approve_count: 0, approval_effect: 'tomorrow'};
-            const warned = (level) => ({...seen, warnings: ['code'], warning_levels: [level], approval_effect: 'later'});
-            return import(new URL('confirmation.js', document.querySelector('script[type=module]').src)).then(({changeText}) =>
-                [seen, warned('info'), warned('warning'), {...seen, approval_effect: 'now'}].map((now) => Boolean(changeText(seen, now))).join()))"_s);
-        QCOMPARE(asksAgain.toString(), u"false,false,true,true"_s);
+        QFETCH(const QString, opener);
+        QFETCH(const bool, usesEnter);
+        QFETCH(const int, delay);
+        broker().sql("UPDATE workflow_definitions SET emergency_role_id = "
+                     "(SELECT id FROM roles WHERE name = 'approver')");
+        const QString tag = u"twice-"_s + QLatin1StringView(QTest::currentDataTag());
+        const QStringList ids = tag.endsWith(u"set")
+                                    ? m_fixture->submitSet(addSecrets(tag, 2), oneValue)
+                                    : submitSimilar(tag, 2);
+        test::Visitor &person = visit(u"/requests/"_s + ids.front());
+        openDialog(opener);
+        object(ids.front());
+        // The page itself taps, because a step of the test could arrive after the pause. The second
+        // tap waits for the comment, since it would have no effect while the first is being sent.
+        const QJsonValue votes = person.browser.evaluate(uR"(
+            const [usesEnter, delay] = arguments;
+            const dialog = document.querySelector('dialog.question');
+            const sleep = (time) => new Promise((resolve) => setTimeout(resolve, time));
+            const tap = () => usesEnter ? dialog.querySelector('h1').dispatchEvent(new KeyboardEvent('keydown', {key: 'Enter'}))
+                : dialog.querySelector('.buttons').lastChild.click();
+            dialog.querySelector('textarea').value = 'Agreed by phone';
+            tap();
+            return sleep(delay).then(async () => {
+                while (dialog.querySelector('.busy')) await sleep(10);
+                tap();
+                return votes.length;
+            });)"_s,
+                                                         {usesEnter, delay});
+        QCOMPARE(votes.toInt(), 1);
+        person.see(u"has a new comment."_s);
+        person.see(objection);
+        QCOMPARE(statusOf(ids.front()), u"pending"_s);
+        QCOMPARE(votesOn(ids.front()) + votesOn(ids.back()), 0);
     }
 
-    void newCommentIsShownBeforeTheApprovalIsSent()
+    void confirmationShowsEveryCommentIncludingTheRequesters()
     {
-        const QString id = change(u"shop/staging/mailer"_s);
+        const QString id = change(addSecrets(u"discussed"_s, 1).front());
+        object(id);
+        m_fixture->post(id, u"comments"_s, u"carla"_s, {{u"text"_s, u"cc Dora"_s}});
         test::Visitor &person = visit(u"/requests/"_s + id);
         openDialog(u"Approve…"_s);
-        object(id);
+        m_fixture->post(id, u"comments"_s, u"dora"_s, {{u"text"_s, u"Wait, wrong secret!"_s}});
         person.press(u"Approve"_s);
         person.see(u"This request has a new comment."_s);
-        person.see(objection);
-        person.expect(u"votes.length === 0"_s);
+        person.expect(
+            u"all('.comment .user-text').map((each) => each.innerText).join('|') === `%1|cc Dora|Wait, wrong secret!`"_s
+                .arg(objection));
+        person.expect(u"all('.comment .tag').length === 1 && !front.querySelector('b')"_s);
+        QCOMPARE(votesOn(id), 0);
+        person.checkLayout(u"one-with-objection"_s);
         person.press(u"Approve"_s);
         person.expect(u"all('.title .tag.good').length === 1"_s);
     }
 
-    void commentExcludesRequestFromBatch()
+    void newCommentDeselectsItsRequestAndPageCountsEveryRound()
     {
-        const QStringList ids = submitBatch(u"commented"_s);
+        const QStringList ids = submitSimilar(u"commented"_s, 6);
         test::Visitor &person = visit(u"/"_s);
-        person.see(u"wants to change 3 secrets"_s);
+        person.see(u"wants to change 6 secrets"_s);
         object(ids[0]);
-        person.see(u"wants to change 2 secrets"_s);
+        person.see(u"wants to change 5 secrets"_s);
         person.expect(uR"(all('#inbox .row').some((row) =>
             row.innerText.includes('commented-a') && row.querySelector('.tag')?.innerText.includes('comment')))"_s);
         openDialog(u"Approve all…"_s);
         person.see(reason);
-        object(ids[1]);
-        person.press(u"Approve 2 requests"_s);
-        person.see(u"You approved 1 request."_s);
+        object(ids[3]);
+        person.press(u"Approve 5 requests"_s);
         person.see(objection);
-        person.expect(u"votes.length === 1 && !all('.alike input')[0].checked"_s);
-        person.checkLayout(u"batch-with-comment"_s);
-        QCOMPARE(votesOn(ids[0]) + votesOn(ids[1]), 0);
+        person.expect(
+            u"/commented-d/.test(all('.items > li')[0].innerText) && !all('.items input')[0].checked"_s);
+        person.checkLayout(u"similar-with-objection"_s);
+        QCOMPARE(votesOn(ids[1]), 0);
+        person.press(u"shop/staging/commented-f"_s);
+        person.press(u"Approve 3 requests"_s);
+        person.see(u"You approved 3 requests."_s);
+        person.see(u"wants to change 1 secret in"_s);
+        person.press(u"Approve all…"_s);
+        person.press(u"Approve"_s);
+        person.see(u"You approved 4 requests."_s);
+        person.see(u"Dora Novak requested to change 4 secrets in shop/staging."_s);
+        QCOMPARE(votesOn(ids[0]) + votesOn(ids[3]), 0);
     }
 
-    void failedRecheckReportsThatVoteWasNotSent()
+    void decisionCanBeSentAgainAfterLosingTheConnection()
     {
-        submitBatch(u"offline"_s);
+        submitSimilar(u"offline"_s);
         test::Visitor &person = visit(u"/"_s);
         openDialog(u"Approve 3…"_s);
         person.expect(u"window.isOffline = true"_s);
         person.press(u"Approve 3 requests"_s);
-        person.see(u"Your vote was not submitted. You can submit it again."_s);
-        person.miss(u"may not have been recorded"_s);
-        person.expect(u"votes.length === 0"_s);
+        person.see(u"The server is not responding."_s);
+        person.expect(u"!(window.isOffline = false)"_s);
+        person.press(u"Approve 3 requests"_s);
+        person.see(u"You approved 3 requests."_s);
+        person.expect(u"votes.length === 1"_s);
+    }
+
+    void dialogExplainsWhyARequestCanNoLongerBeDecided()
+    {
+        const QString id = change(addSecrets(u"withdrawn"_s, 1).front());
+        test::Visitor &person = visit(u"/requests/"_s + id);
+        openDialog(u"Approve…"_s);
+        m_fixture->post(id, u"cancel"_s, u"dora"_s);
+        person.press(u"Approve"_s);
+        person.see(u"This is no longer possible."_s);
+        person.expect(u"all('button:disabled').length === 1"_s);
     }
 
     void signingInAgainDoesNotAutoSubmitDecision_data()
@@ -380,7 +432,8 @@ private Q_SLOTS:
         QTest::addColumn<int>("count");
         QTest::newRow("approve") << u"Approve…"_s << u"Comment"_s << u"Approve"_s << 1;
         QTest::newRow("reject") << u"Reject…"_s << u"Reason"_s << u"Reject"_s << 1;
-        QTest::newRow("batch") << u"Approve all…"_s << u"Comment"_s << u"Approve 3 requests"_s << 3;
+        QTest::newRow("similar") << u"Approve all…"_s << u"Comment"_s << u"Approve 3 requests"_s
+                                 << 3;
     }
 
     void signingInAgainDoesNotAutoSubmitDecision()
@@ -390,7 +443,7 @@ private Q_SLOTS:
         QFETCH(const QString, button);
         QFETCH(const int, count);
         const QString tag = QString::fromLatin1(QTest::currentDataTag());
-        test::Visitor &person = visit(u"/requests/"_s + submitBatch(tag).front());
+        test::Visitor &person = visit(u"/requests/"_s + submitSimilar(tag).front());
         openDialog(opener);
         person.type(field, u"Typed before "_s + tag);
         const int before = broker().count("approvals");
@@ -496,8 +549,8 @@ private Q_SLOTS:
         person.expect(showsEachCommentOnce);
         person.checkLayout(u"corrected-request"_s);
         openDialog(u"Approve…"_s);
-        person.expect(showsChanges);
-        person.expect(showsEachCommentOnce);
+        person.expect(u"/Correction.*PASSWORD/s.test(all('.decision-details')[0].innerText)"_s);
+        person.expect(u"all('.comment').length === 2"_s);
     }
 
     /// The approver loses their role, so this test comes last.

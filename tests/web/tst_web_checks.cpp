@@ -1,4 +1,4 @@
-// Mistakes that the browser catches: problem values, objections, and wrong keys for a parameter.
+// Mistakes that the browser catches: problem values, and wrong keys for a parameter.
 #include "shared/api/provider_types.h"
 #include "shared/model/request_warning.h"
 #include "tests/architecture/source_tree.h"
@@ -9,7 +9,6 @@
 
 #include <QDateTime>
 #include <QJsonArray>
-#include <QJsonDocument>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -21,55 +20,12 @@ const QJsonObject oneValue{{u"PASSWORD"_s, u"tulip-4711"_s}};
 const QString isAmber = u"all('%1').length > 0 && all('%1').every((each) => "
                         u"getComputedStyle(each).getPropertyValue('--tone') === '#8a5100')"_s;
 
-/// Pauses the first decision whose path contains the argument until `sendVote()`. That happens
-/// after the page's own recheck, so only the server can notice a comment that arrives meanwhile.
-const QString holdVote = uR"(
-    const [real, part] = [fetch, arguments[0]];
-    window.fetch = async (url, options) => {
-        if (/\/(approve|reject|emergency)$/.test(url.pathname) && url.pathname.includes(part) && !window.sendVote)
-            await new Promise((resolve) => window.sendVote = resolve);
-        return real(url, options);
-    };)"_s;
-
 QByteArray certificateValidFor(int firstDay, int lastDay)
 {
     const qint64 now = QDateTime::currentSecsSinceEpoch();
     constexpr qint64 day = 86400;
     return test::pemOf({.notBefore = now + firstDay * day, .notAfter = now + lastDay * day});
 }
-
-/// One case of tests/contract/objection_cases.json.
-struct ObjectionCase
-{
-    QJsonObject facts;
-
-    [[nodiscard]] QString kind() const { return facts["kind"_L1].toString(); }
-
-    [[nodiscard]] bool isSet() const { return kind().startsWith(u"set"); }
-
-    [[nodiscard]] bool isEmergency() const { return kind().endsWith(u"emergency"); }
-
-    [[nodiscard]] bool isRejection() const { return facts["action"_L1] == "reject"_L1; }
-
-    [[nodiscard]] QJsonArray list(QStringView name) const { return facts[name].toArray(); }
-
-    [[nodiscard]] QString opener() const
-    {
-        if (isEmergency())
-            return u"Emergency…"_s;
-        const QString verb = isRejection() ? u"Reject"_s : u"Approve"_s;
-        if (isSet())
-            return verb + u" set…"_s;
-        return verb + (kind() == u"batch" ? u" all…"_s : u"…"_s);
-    }
-
-    /// Returns an expression that is true if the dialog shows exactly these comments.
-    [[nodiscard]] QString shows(QStringView name) const
-    {
-        return u"JSON.stringify(all('.comment .user-text').map((each) => each.innerText)) === '%1'"_s
-            .arg(QString::fromUtf8(QJsonDocument(list(name)).toJson(QJsonDocument::Compact)));
-    }
-};
 
 } // namespace
 
@@ -122,36 +78,6 @@ class TestWebChecks : public QObject
         m_person->press(u"Go back"_s);
     }
 
-    void comment(const ObjectionCase &scene, const QStringList &ids, QStringView when)
-    {
-        const QMap<QString, QString> users{{u"colleague"_s, u"carla"_s},
-                                           {u"other_colleague"_s, u"samira"_s},
-                                           {u"approver"_s, u"approver"_s},
-                                           {u"requester"_s, u"developer"_s}};
-        for (const QJsonValue each : scene.list(u"comments")) {
-            if (each[u"when"].toString() == when)
-                m_fixture->post(ids[each[u"on"].toInt()], u"comments"_s,
-                                users[each[u"by"].toString()], {{u"text"_s, each[u"text"]}});
-        }
-    }
-
-    QStringList submitCase(const ObjectionCase &scene)
-    {
-        const QStringList refs = m_refs.first(scene.facts["requests"_L1].toInt());
-        if (scene.isSet())
-            return m_fixture->submitSet(refs, oneValue);
-        QStringList ids;
-        for (const QString &ref : refs)
-            ids.append(m_fixture->submit(u"developer"_s, ref, oneValue));
-        return ids;
-    }
-
-    bool isDecided(const QString &id)
-    {
-        return broker().statusOf(id) != "pending"_L1 ||
-               broker().count("approvals WHERE request_id = '" + id.toLatin1() + "'") > 0;
-    }
-
     /// Opens the form, and lets the agent report what the parameter holds.
     test::Visitor &openParameterForm(test::PlayedStore &store, const QString &ref)
     {
@@ -186,8 +112,7 @@ private Q_SLOTS:
 
     void init()
     {
-        broker().sql("UPDATE workflow_definitions SET fresh_login_seconds = 0, emergency_role_id = "
-                     "(SELECT id FROM roles WHERE name = 'approver')");
+        broker().sql("UPDATE workflow_definitions SET fresh_login_seconds = 0");
         m_fixture->withdrawAll();
     }
 
@@ -241,7 +166,7 @@ private Q_SLOTS:
                 'API_KEY ends with a line break,TLS_CERT certificate expired on 2020-03-01' &&
                 /certificate expires on .*3 of 4 values were checked/s.test(all('.key-table')[0].innerText))"_s;
         person.expect(showsFindings);
-        // The problem value keeps its request out of the batch.
+        // The problem value keeps its request out of the row of similar ones.
         person.see(u"Approve 2…"_s);
         person.expect(isAmber.arg(u".finding, .comment, .row .tag.warning"_s));
         person.expect(
@@ -256,94 +181,6 @@ private Q_SLOTS:
         visit(u"/requests/"_s + id, u"developer"_s).see(u"TLS_CERT"_s);
         person.miss(u"expired on"_s);
         person.miss(u"value problem"_s);
-    }
-
-    void colleaguesObjectionMustBeShownBeforeApproval_data()
-    {
-        QTest::addColumn<QJsonObject>("facts");
-        const QJsonDocument table = QJsonDocument::fromJson(
-            test::sourceText(u"tests/contract/objection_cases.json"_s).toUtf8());
-        for (const QJsonValue each : table[u"cases"].toArray())
-            QTest::newRow(qUtf8Printable(each[u"name"].toString())) << each.toObject();
-    }
-
-    void colleaguesObjectionMustBeShownBeforeApproval()
-    {
-        QFETCH(const QJsonObject, facts);
-        const ObjectionCase scene{facts};
-        const QStringList ids = submitCase(scene);
-        comment(scene, ids, u"before");
-        // An emergency approval needs a recent login.
-        if (scene.isEmergency())
-            m_signedIn.clear();
-        test::Visitor &person = visit(u"/requests/"_s + ids.front(), u"approver"_s);
-        person.press(scene.opener());
-        person.expect(
-            u"front.matches('.settled') && !front.querySelector('[aria-busy=true]') && "_s +
-            scene.shows(u"shown"));
-        if (scene.isRejection() || scene.isEmergency())
-            person.type(u"Reason"_s, u"Agreed by phone"_s);
-        const bool hasVotePerRequest =
-            ids.size() > 1 && !scene.isEmergency() && !scene.isRejection();
-        const QJsonArray refused = scene.list(u"refused");
-        person.browser.evaluate(
-            holdVote,
-            {hasVotePerRequest && !refused.isEmpty() ? ids[refused[0].toInt()] : QString()});
-        person.expect(u"!isPaused && !front.querySelector('form').requestSubmit()"_s);
-        person.expect(u"window.sendVote"_s);
-        comment(scene, ids, u"during");
-        person.expect(u"!sendVote()"_s);
-        person.expect(refused.isEmpty()
-                          ? u"front === document.body"_s
-                          : u"front.matches('dialog') && !front.querySelector('.busy') && "_s +
-                                scene.shows(u"shown_after_refusal"));
-        for (int at = 0; at < ids.size(); ++at)
-            QCOMPARE(isDecided(ids[at]),
-                     !refused.contains(at) && !scene.list(u"held_back").contains(at));
-        // A change that is still being written would cause a warning in the next case.
-        QTRY_COMPARE(broker().count("access_requests WHERE status = 'approved'"), 0);
-    }
-
-    void secondTapDoesNotApprovePastANewComment_data()
-    {
-        QTest::addColumn<QString>("kind");
-        QTest::addColumn<int>("requests");
-        for (const auto &[kind, requests] :
-             {std::pair("single", 1), std::pair("emergency", 1), std::pair("batch", 2),
-              std::pair("set", 2), std::pair("set_emergency", 2)})
-            QTest::newRow(kind) << QString::fromUtf8(kind) << requests;
-    }
-
-    void secondTapDoesNotApprovePastANewComment()
-    {
-        QFETCH(const QString, kind);
-        QFETCH(const int, requests);
-        const ObjectionCase scene{{{u"kind"_s, kind}, {u"requests"_s, requests}}};
-        const QStringList ids = submitCase(scene);
-        if (scene.isEmergency())
-            m_signedIn.clear();
-        test::Visitor &person = visit(u"/requests/"_s + ids.front(), u"approver"_s);
-        person.press(scene.opener());
-        if (scene.isEmergency())
-            person.type(u"Reason"_s, u"Agreed by phone"_s);
-        person.expect(u"front.matches('.settled') && !front.querySelector('[aria-busy=true]')"_s);
-        m_fixture->post(ids.front(), u"comments"_s, u"carla"_s, {{u"text"_s, u"Do not approve"_s}});
-        // The page itself taps again, because a step of the test could arrive after the pause.
-        person.browser.evaluate(uR"(
-            const form = document.querySelector('dialog.question form');
-            const button = form.querySelector('.buttons').lastChild;
-            button.click();
-            const timer = setInterval(() => {
-                if (form.matches('.busy') || !form.textContent.includes('Do not approve')) return;
-                clearInterval(timer);
-                button.click();
-                form.dispatchEvent(new KeyboardEvent('keydown', {key: 'Enter', ctrlKey: true, bubbles: true}));
-                window.secondTap = form.matches('.busy') ? 'accepted' : 'ignored';
-            }, 10);)"_s);
-        person.expect(u"window.secondTap && !isPaused"_s);
-        QCOMPARE(person.browser.evaluate(u"return window.secondTap"_s).toString(), u"ignored"_s);
-        QVERIFY(!isDecided(ids.front()));
-        QTRY_COMPARE(broker().count("access_requests WHERE status = 'approved'"), 0);
     }
 
     void manyEmptyValuesDoNotHideAPlaceholder()

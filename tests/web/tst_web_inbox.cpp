@@ -53,7 +53,7 @@ class TestWebInbox : public QObject
         return m_fixture->submit(u"developer"_s, ref, oneValue, why);
     }
 
-    void submitAlike(const QString &prefix, int count)
+    void submitSimilar(const QString &prefix, int count)
     {
         QStringList refs;
         for (int number = 0; number < count; ++number)
@@ -158,7 +158,7 @@ private Q_SLOTS:
 
     void tenSimilarRequestsShareRowAndAreApprovedInTwoTaps()
     {
-        submitAlike(u"shop/staging/ten-"_s, 10);
+        submitSimilar(u"shop/staging/ten-"_s, 10);
         const QString read = m_fixture->submit(u"developer"_s, u"shop/staging/db"_s, QJsonArray());
         test::Visitor &person = visit(u"approver"_s, u"/"_s);
         person.see(u"Sven Okafor · change 10 secrets shop/staging"_s);
@@ -168,18 +168,15 @@ private Q_SLOTS:
             u"all('.row').length === 2 && all('.row')[0].innerText.includes('read all keys')"_s);
         person.expect(u"all('.tag.bad').length === 0"_s);
         person.press(u"Approve 10…"_s);
-        // What the requests share stands once above them.
-        person.see(u"Applies to each request"_s);
         person.see(u"Approve 10 requests"_s);
         person.expect(u"!front.querySelector('[aria-busy=true]')"_s);
-        // One of them may be the requester's first for the project.
-        person.expect(u"all('.alike > li > div > *').length <= 1 && all('.reason').length === 1"_s);
+        person.expect(u"front.innerText.split('quarterly rotation').length === 2"_s);
         person.expect(u"front.innerText.split(/\\s+/).length < 120"_s);
         person.press(u"Approve 10 requests"_s);
         person.see(u"You approved 10 requests."_s);
         QCOMPARE(person.inputs, 2);
         person.expect(u"all('.row .tag.good').length === 10"_s);
-        person.see(u"wants to change 10 secrets in shop/staging."_s);
+        person.see(u"requested to change 10 secrets in shop/staging."_s);
         person.checkLayout(u"set-decided"_s);
         QCOMPARE(broker().statusOf(read), u"pending"_s);
         // Going back to the page opens no dialog.
@@ -203,7 +200,7 @@ private Q_SLOTS:
     void similarRequestsAreApprovedInThreeKeystrokes()
     {
         m_fixture->submit(u"developer"_s, u"shop/prod/db"_s, QJsonArray());
-        submitAlike(u"shop/staging/keyed-"_s, 3);
+        submitSimilar(u"shop/staging/keyed-"_s, 3);
         test::Visitor &person = visit(u"approver"_s, u"/"_s, true);
         person.see(u"wants to read all keys"_s);
         person.pressKey(downKey);
@@ -216,7 +213,7 @@ private Q_SLOTS:
         QCOMPARE(person.inputs, 3);
     }
 
-    void lateKeyWarningExcludesRequestFromBatch()
+    void lateKeyWarningDeselectsItsRequest()
     {
         const test::PlayedStore::Secret secret{.keys = {u"PASSWORD"_s}};
         test::PlayedStore store(broker(), u"lab"_s,
@@ -229,10 +226,10 @@ private Q_SLOTS:
             "UPDATE access_requests SET environment_type = 'staging' WHERE status = 'pending'");
         test::Visitor &person = visit(u"approver"_s, u"/"_s);
         person.press(u"Approve 3…"_s);
-        person.see(u"Waiting for an agent to look them up."_s);
+        person.see(u"Waiting for an agent to look up the keys."_s);
         store.work();
-        person.see(u"1 request at the top has a warning or comment."_s);
-        person.expect(u"all('.alike > li')[0].innerText.includes('one letter away')"_s);
+        person.see(u"The secret has no key “PASWORD”."_s);
+        person.expect(u"all('.items > li')[0].innerText.includes('one letter away')"_s);
         person.checkLayout(u"set-with-warning"_s);
         person.press(u"Approve 2 requests"_s);
         person.see(u"You approved 2 requests."_s);
@@ -240,7 +237,7 @@ private Q_SLOTS:
         QCOMPARE(broker().statusOf(misspelt), u"pending"_s);
     }
 
-    void longJustificationIsHeightLimitedInBatchDialog()
+    void longJustificationIsHeightLimitedInDialog()
     {
         const test::PlayedStore::Secret secret{.keys = {u"PASSWORD"_s}};
         test::PlayedStore store(broker(), u"mill"_s,
@@ -252,15 +249,16 @@ private Q_SLOTS:
                      "justification = repeat(E'routine\\n', 80) WHERE status = 'pending'");
         test::Visitor &person = visit(u"approver"_s, u"/"_s);
         person.press(u"Approve 2…"_s);
-        person.expect(u"all('.alike > li').length === 2"_s);
-        person.expect(u"all('.alike > li').every((entry) => entry.offsetHeight < 500)"_s);
-        person.expect(u"all('.alike .reason .user-text')[0].scrollHeight > 1000"_s);
+        person.expect(u"all('.items > li').length === 2"_s);
+        person.expect(u"all('.decision-details')[0].offsetHeight < 200"_s);
+        person.expect(
+            u"all('.decision-details .user-text').some((each) => each.scrollHeight > 1000)"_s);
         person.checkLayout(u"set-with-long-justification"_s);
         person.press(u"Approve 2 requests"_s);
         person.see(u"You approved 2 requests."_s);
     }
 
-    void failureInLargeBatchShowsNotice()
+    void failureAmongManySimilarRequestsShowsNotice()
     {
         std::map<QString, test::PlayedStore::Secret> secrets;
         for (int number = 10; number < 22; ++number)
@@ -338,7 +336,7 @@ private Q_SLOTS:
         }
     }
 
-    void batchRowCombinesReasonsAndTagsOfAllRequests()
+    void similarRowCombinesReasonsAndTagsOfAllRequests()
     {
         m_fixture->addSecrets({u"shop/staging/one"_s, u"shop/staging/two"_s});
         change(u"shop/staging/one"_s, u"First reason"_s);

@@ -39,14 +39,14 @@ class TestWebNewerValues : public QObject, test::SetFixture
         person.press(u"Add keys"_s);
     }
 
-    /// Makes the server fail a change that has a newer value, because the votes don't say that the
-    /// approver saw its warning.
-    static void dropSeenWarnings(test::Visitor &person)
+    /// Makes the server fail a change that has a newer value, because the decision doesn't say that
+    /// the approver saw its warning.
+    static void dropToken(test::Visitor &person)
     {
         person.browser.evaluate(uR"(
             const real = fetch;
-            window.fetch = (url, options) => real(url, url.pathname.endsWith('/approve')
-                ? {...options, body: JSON.stringify({...JSON.parse(options.body), seen_warnings: undefined})} : options);)"_s);
+            window.fetch = (url, options) => real(url, url.pathname.endsWith('/decisions')
+                ? {...options, body: JSON.stringify({...JSON.parse(options.body), seen: undefined})} : options);)"_s);
     }
 
     QString linkTo(const QString &ref)
@@ -127,16 +127,11 @@ private Q_SLOTS:
         person.expect(u"front.matches('.settled') && !front.querySelector('[aria-busy=true]')"_s);
         rotate(refs[0]);
         person.press(u"Approve 1 request"_s);
-        const QString showsWarning =
-            u"all('.alike > li').some((each) => "
-            u"each.innerText.includes('%1') && each.querySelector('.remark.bad'))"_s.arg(refs[0]);
-        person.expect(showsWarning);
+        person.see(u"This set has a new warning."_s);
+        person.expect(
+            u"all('.remark.bad').some((each) => each.innerText.includes('%1'))"_s.arg(refs[0]));
         person.checkLayout(u"set-newer-value"_s);
         QCOMPARE(broker().statusOf(ids[1]), u"pending"_s);
-        person.press(u"Close"_s);
-        person.press(u"Approve set…"_s);
-        person.expect(showsWarning);
-        person.press(refs[1]);
         person.press(u"Approve 1 request"_s);
         person.see(u"2 of 2 secrets were written."_s);
     }
@@ -147,33 +142,28 @@ private Q_SLOTS:
         const QString id = m_fixture->submit(u"developer"_s, ref, oneValue);
         rotate(ref);
         test::Visitor &person = visit(u"/requests/"_s + id);
-        dropSeenWarnings(person);
+        dropToken(person);
         person.press(u"Approve…"_s);
         person.press(u"Approve"_s);
         person.expect(u"all('.note.bad').some((each) => each.innerText.startsWith('Failed: '))"_s);
         person.checkLayout(u"failed-vote"_s);
     }
 
-    void failedVoteKeepsTheBatchOpen()
+    void failureAmongSimilarRequestsIsCounted()
     {
-        const QStringList refs = addSecrets(u"shop/staging/batch-"_s, 2);
+        const QStringList refs = addSecrets(u"shop/staging/similar-"_s, 2);
         QStringList ids;
         for (const QString &ref : refs)
             ids.append(m_fixture->submit(u"developer"_s, ref, oneValue));
         test::Visitor &person = visit(u"/requests/"_s + ids[0]);
-        dropSeenWarnings(person);
+        dropToken(person);
         person.press(u"Approve all…"_s);
         person.expect(u"front.matches('.settled') && !front.querySelector('[aria-busy=true]')"_s);
         rotate(refs[0]);
         person.press(u"Approve 2 requests"_s);
-        person.press(refs[0]);
-        person.press(u"Approve 1 request"_s);
-        person.see(u"You approved 2 requests, but 1 failed."_s);
-        person.expect(u"all('.alike .note.bad')[0].innerText.startsWith('Failed: ')"_s);
-        person.checkLayout(u"failed-batch"_s);
-        person.press(u"Close"_s);
         person.expect(
-            u"all('.note.bad').some((each) => each.innerText.includes('but 1 failed'))"_s);
+            u"all('.note.bad').some((each) => each.innerText === 'You approved 2 requests, but 1 failed.')"_s);
+        person.checkLayout(u"failed-similar"_s);
     }
 
     void requesterCanCorrectARequestWhoseRuleIsStricter()

@@ -45,7 +45,7 @@ private Q_SLOTS:
     void revealedValueIsMaskedAndLeavingWithoutCopyingNeedsConfirmation();
     void listUpdatesLiveAndKeepsPosition();
     void voteCountsOnceAndIsReconfirmedIfEffectChanges();
-    void batchDecisionCastsOneVotePerRequest();
+    void similarRequestsAreDecidedAllOrNone();
     void failureAfterApprovalStaysVisible();
     void urlsInReasonsAndCommentsBecomeLinks();
     void valuesAreLoadedFromFilesUnchanged();
@@ -319,7 +319,7 @@ void TestWebPages::voteCountsOnceAndIsReconfirmedIfEffectChanges()
         window.keys = [];
         window.fetch = async (url, options) => {
             const reply = await real(url, options);
-            if (!url.href.endsWith('/approve')) return reply;
+            if (!url.href.endsWith('/decisions')) return reply;
             keys.push(options.headers.get('Idempotency-Key'));
             if (keys.length === 3) return new Response('404 page not found', {status: 404});
             return keys.length === 2 ? Promise.reject(new TypeError()) : reply;
@@ -337,9 +337,9 @@ void TestWebPages::voteCountsOnceAndIsReconfirmedIfEffectChanges()
     QCOMPARE(broker().count("approvals WHERE request_id = '" + id.toLatin1() + "'"), 2);
 }
 
-void TestWebPages::batchDecisionCastsOneVotePerRequest()
+void TestWebPages::similarRequestsAreDecidedAllOrNone()
 {
-    test::decideAlike(*m_person, *m_fixture, std::bind_front(&TestWebPages::visit, this));
+    test::decideSimilar(*m_person, *m_fixture, std::bind_front(&TestWebPages::visit, this));
 }
 
 void TestWebPages::failureAfterApprovalStaysVisible()

@@ -12,8 +12,8 @@ namespace {
 
 const QString nothingIsGreen = u"all('main .good').every((each) => !each.innerText)"_s;
 const QString listedSecrets =
-    u"all('.alike > li .choice > span > strong').map((each) => each.innerText.split('/').pop()).join()"_s;
-const QString selection = u"all('.alike input').map((each) => Number(each.checked)).join('')"_s;
+    u"all('.items > li .choice > span > strong').map((each) => each.innerText.split('/').pop()).join()"_s;
+const QString selection = u"all('.items input').map((each) => Number(each.checked)).join('')"_s;
 const QJsonObject misspelledValue{{u"PASWORD"_s, u"tulip-4711"_s}};
 
 /// A set that changes the secrets `a` and `b` of a store that only reports keys when told to. It
@@ -93,10 +93,10 @@ private Q_SLOTS:
         person.see(u"Waiting 1"_s);
         person.expect(u"all('.row').length === 1 && all('.members li').length === 2"_s);
         person.checkLayout(u"set-2"_s);
-        person.press(u"Approve 2…"_s);
+        person.press(u"Approve set…"_s);
         person.expect(listedSecrets + u" === 'db-user,db-password'"_s);
-        person.expect(u"all('.reason').length === 1"_s);
-        person.see(u"Nothing is written until both secrets are approved."_s);
+        person.expect(u"front.innerText.split('OPS-840').length === 2"_s);
+        person.see(u"If you approve, the set's 2 secrets will be written one by one."_s);
         person.checkLayout(u"set-2-confirmation"_s);
         person.press(u"Approve 2 requests"_s);
         person.expect(u"all('.whole-set > .note.good')[0].innerText.includes('2 of 2 secrets')"_s);
@@ -106,7 +106,7 @@ private Q_SLOTS:
         person.expect(u"all('.row').length === 1 && all('.row .tag.good').length === 1"_s);
     }
 
-    void setsAreNotBatchedWithOtherRequests()
+    void setsDoNotShareARowWithSimilarRequests()
     {
         const QStringList refs = addSecrets(u"shop/staging/mixed-"_s, 6);
         m_fixture->submitSet(refs.first(2), oneValue);
@@ -130,26 +130,26 @@ private Q_SLOTS:
             m_fixture->submit(u"developer"_s, refs[at], oneValue);
         test::Visitor &person = visit(u"/requests/"_s + ids[0]);
         person.expect(u"all('.members li').length === 50"_s);
+        person.expect(u"front.innerText.split('Another open request').length === 2"_s);
+        person.see(u"Not this one"_s);
         person.checkLayout(u"set-50"_s);
         person.press(u"Approve set…"_s);
-        person.expect(listedSecrets +
-                      u".startsWith('setting-21,setting-31,setting-41,setting-49,setting-1,')"_s);
         person.expect(selection + u" === '0000' + '1'.repeat(46)"_s);
         person.expect(u"front.innerText.split('Another open request').length === 2"_s);
-        person.see(u"Applies to shop/prod/setting-31, shop/prod/setting-41"_s);
+        person.see(u"For shop/prod/setting-31 and shop/prod/setting-41"_s);
         person.see(u"ends with a line break"_s);
         person.see(u"Not this one"_s);
         person.checkLayout(u"set-50-confirmation"_s);
         person.press(u"Select the 2 with these warnings"_s);
         person.press(u"Approve 48 requests"_s);
-        person.see(u"Approve 2…"_s);
-        person.expect(nothingIsGreen);
+        person.see(u"You approved 48 of the 50 requests."_s);
+        person.expect(nothingIsGreen + u" && String(posts) === 'decisions'"_s);
         QCOMPARE(votesOn(ids[20]) + votesOn(ids[48]), 0);
         QCOMPARE(statusesOf(ids).count(u"pending"_s), 50);
 
         // The confirmation still lists the members that already have the vote.
         person.press(u"Approve set…"_s);
-        person.expect(u"all('.alike > li').length === 50"_s);
+        person.expect(u"all('.items > li').length === 50"_s);
         person.press(refs[20]);
         person.press(refs[48]);
         m_fixture->writeSecret(refs[7], "not JSON");
@@ -159,15 +159,26 @@ private Q_SLOTS:
         person.checkLayout(u"set-50-failed"_s);
     }
 
-    void memberWithWarningIsListedFirstButStaysSelectedOutsideProduction()
+    void worstMemberIsOnAPhonesFirstScreen()
     {
-        const QStringList refs = addSecrets(u"shop/staging/warned-"_s, 2);
-        const QStringList ids = m_fixture->submitSet(refs, oneValue);
-        m_fixture->submit(u"developer"_s, refs[1], oneValue);
-        test::Visitor &person = visit(u"/requests/"_s + ids[0]);
+        QStringList refs;
+        for (int number = 1; number <= 14; ++number)
+            refs.append(u"shop/prod/new-%1"_s.arg(number));
+        QStringList ids = m_fixture->submitSet(refs, oneValue);
+        ids[9] = correct(ids[9], refs[9], {{u"PASSWORD"_s, u"todo"_s}});
+        test::Visitor &person = visit(u"/requests/"_s + ids[13]);
+        person.setScreen(360, 640);
+        const QString isInView =
+            uR"(all('%1').some((each) => /new-10.*placeholder/s.test(each.innerText) &&
+            each.getBoundingClientRect().top > 0 && each.getBoundingClientRect().bottom < 520))"_s;
+        person.expect(isInView.arg(u".members li"_s));
+        person.checkLayout(u"set-worst-member"_s);
+        // These comments are more serious than a value problem, but apply to every member.
+        for (const QString &id : ids)
+            m_fixture->post(id, u"comments"_s, u"carla"_s, {{u"text"_s, u"Why?\n"_s.repeated(9)}});
         person.press(u"Approve set…"_s);
-        person.expect(listedSecrets + u" === 'warned-2,warned-1' && "_s + selection +
-                      u" === '11'"_s);
+        person.expect(isInView.arg(u".worst"_s));
+        person.checkLayout(u"set-worst-member-confirmation"_s);
     }
 
     void memberCorrectedMeanwhileNeedsItsOwnVote()
@@ -181,33 +192,24 @@ private Q_SLOTS:
         person.expect(u"!front.querySelector('[aria-busy=true]')"_s);
         const QString correction = correct(ids[0], refs[0]);
         person.press(u"Approve 2 requests"_s);
-        person.see(u"A request in this set was corrected."_s);
-        person.see(u"Changes since the previous request"_s);
-        person.expect(selection + u" === '001'"_s);
-        QCOMPARE(votesOn(correction), 0);
+        person.see(u"The requester has corrected a request."_s);
+        person.expect(u"/Correction\\s+For shop.prod.corrected-1/.test(front.innerText)"_s);
+        person.expect(u"all('.items input').filter((each) => each.checked).length === 1"_s);
+        QCOMPARE(votesOn(correction) + votesOn(ids[1]), 0);
+        person.press(refs[0]);
+        person.press(u"Approve 2 requests"_s);
         // The link in the email names the replaced request, and still leads to the whole set.
-        person.press(u"Close"_s);
-        person.press(u"Approve set…"_s);
-        person.press(u"Approve 1 request"_s);
         person.see(u"2 of 2 secrets were written."_s);
         QCOMPARE(statusesOf({correction, ids[1]}), u"executed executed"_s);
     }
 
-    void confirmationsShowWhatACorrectionChanged()
+    void correctionStaysInItsSet()
     {
-        allowEmergencies();
         const QStringList refs = addSecrets(u"shop/prod/amended-"_s, 2);
         const QStringList ids = m_fixture->submitSet(refs, oneValue);
         const QString correction = correct(ids[1], refs[1]);
-        test::Visitor &person = visit(u"/requests/"_s + ids[0]);
-        for (const QString &button : {u"Approve set…"_s, u"Emergency…"_s}) {
-            person.press(button);
-            person.expect(u"!front.querySelector('[aria-busy=true]') && "
-                          u"all('.alike > li')[0].querySelector('.correction')"_s);
-            person.see(u"written one by one"_s);
-            person.press(u"Cancel"_s);
-        }
-        visit(u"/requests/"_s + correction, u"developer"_s).press(u"Correct…"_s);
+        test::Visitor &person = visit(u"/requests/"_s + correction, u"developer"_s);
+        person.press(u"Correct…"_s);
         person.see(u"It stays in the set"_s);
         person.see(u"Change values in shop/prod/amended-2"_s);
         person.miss(u"Read values"_s);
@@ -220,36 +222,49 @@ private Q_SLOTS:
                  1);
     }
 
-    void dialogShowsWhenVoteIsTheFinalApproval()
+    void effectFollowsNewVotesAndTheSelection()
     {
         broker().sql("UPDATE workflow_definitions SET min_approvers = 2");
-        const QString last = u"Yours is the last approval"_s;
+        const QString writes = u"If you approve, the set's 2 secrets will be written"_s;
         const QStringList refs = addSecrets(u"shop/prod/last-"_s, 2);
         const QStringList ids = m_fixture->submitSet(refs, oneValue);
         test::Visitor &person = visit(u"/requests/"_s + ids[0]);
         person.press(u"Approve set…"_s);
-        person.see(u"Approve 2 requests"_s);
-        person.miss(last);
+        person.see(u"After your vote, 2 requests will still need approval."_s);
         for (const QString &id : ids)
             m_fixture->post(id, u"approve"_s, u"carla"_s);
         person.press(u"Approve 2 requests"_s);
-        person.see(last);
-        person.expect(u"all('.warning[role=alert]')[0].innerText.startsWith('Someone else')"_s);
+        person.see(u"The approvals have changed."_s);
+        person.see(writes);
         person.checkLayout(u"set-last-approval"_s);
         person.press(refs[1]);
-        person.see(u"The set stays pending until the request you haven't selected is approved."_s);
-        person.miss(last);
+        person.see(u"The requests that you leave out will keep waiting."_s);
+        person.miss(writes);
+        person.press(refs[0]);
+        person.expect(u"all('button:disabled')[0].innerText === 'Nothing selected'"_s);
         person.press(u"Cancel"_s);
-        person.see(u"1 of 2 approvals"_s);
         person.see(u"Waiting: 1 request"_s);
 
         m_fixture->post(ids[0], u"approve"_s, u"admin"_s);
         person.see(u"waiting for the rest"_s);
         person.expect(u"!all('.title')[0].innerText.includes('waiting for its set')"_s);
         person.press(u"Approve set…"_s);
-        person.see(last);
         person.press(u"Approve 1 request"_s);
         person.see(u"2 of 2 secrets were written."_s);
+    }
+
+    void secondApproverFromTheSameRoleLearnsThatTheirVoteWontCount()
+    {
+        broker().sql(R"(INSERT INTO roles (name, permissions) VALUES ('security', '[]');
+            UPDATE workflow_definitions SET further_groups = (SELECT jsonb_build_array(jsonb_build_object(
+                'role_id', id, 'role_name', name, 'min_approvers', 1)) FROM roles WHERE name = 'security'))");
+        const QStringList ids = m_fixture->submitSet(addSecrets(u"shop/prod/role-"_s, 2), oneValue);
+        broker().sql("UPDATE workflow_definitions SET further_groups = '[]'");
+        for (const QString &id : ids)
+            m_fixture->post(id, u"approve"_s, u"carla"_s);
+        test::Visitor &person = visit(u"/requests/"_s + ids[0]);
+        person.press(u"Approve set…"_s);
+        person.see(u"your vote won't count"_s);
     }
 
     void pageAndDialogShowWhichMembersTheUserApproved()
@@ -266,34 +281,9 @@ private Q_SLOTS:
                       u".join() === 'false,true,true'"_s);
         person.checkLayout(u"set-own-votes"_s);
         person.press(u"Approve set…"_s);
-        person.see(u"You approved. 1 more approval is needed."_s);
-        person.expect(u"front.innerText.split('Nothing is written until').length === 2"_s);
-        person.expect(u"all('button:disabled')[0].innerText === 'Select a request to approve'"_s);
-        person.expect(u"all('.alike input').filter((each) => "
+        person.see(u"You already approved 2 requests"_s);
+        person.expect(u"all('.items input').filter((each) => "
                       u"getComputedStyle(each).visibility === 'visible').length === 1"_s);
-    }
-
-    void dialogSaysWhenCommenterHasSinceApproved()
-    {
-        broker().sql("UPDATE workflow_definitions SET min_approvers = 2");
-        const QStringList refs = addSecrets(u"shop/prod/settled-"_s, 2);
-        const QStringList ids = m_fixture->submitSet(refs, oneValue);
-        for (const QString &name : {u"carla"_s, u"admin"_s})
-            m_fixture->post(ids[0], u"approve"_s, name);
-        m_fixture->post(ids[1], u"comments"_s, u"carla"_s, {{u"text"_s, u"Wrong value"_s}});
-        const QString correction = correct(ids[1], refs[1]);
-        m_fixture->post(correction, u"approve"_s, u"carla"_s);
-        test::Visitor &person = visit(u"/requests/"_s + ids[0]);
-        person.press(u"Approve set…"_s);
-        person.see(u"Select a request to approve"_s);
-        person.see(u"carla has since approved this request."_s);
-        person.checkLayout(u"set-since-approved"_s);
-        person.press(u"Cancel"_s);
-
-        m_fixture->post(correction, u"comments"_s, u"carla"_s, {{u"text"_s, u"Still wrong"_s}});
-        person.press(u"Approve set…"_s);
-        person.see(u"Still wrong"_s);
-        person.miss(u"has since approved"_s);
     }
 
     void newCommentOnApprovedMemberBlocksFinalVote()
@@ -304,15 +294,14 @@ private Q_SLOTS:
         m_fixture->post(ids[2], u"comments"_s, u"carla"_s, {{u"text"_s, u"Is this right?"_s}});
         test::Visitor &person = visit(u"/requests/"_s + ids[0]);
         person.press(u"Approve set…"_s);
-        person.expect(u"all('.alike > li')[0].innerText.includes('Is this right?')"_s);
+        person.expect(u"front.matches('dialog') && front.innerText.includes('Is this right?')"_s);
         m_fixture->post(ids[2], u"comments"_s, u"carla"_s, {{u"text"_s, u"Do not approve"_s}});
         person.press(u"Approve 2 requests"_s);
         person.see(u"This set has a new comment."_s);
-        person.expect(u"all('.alike > li')[0].innerText.includes('Do not approve')"_s);
+        person.expect(u"/objected-3.*Do not approve/s.test(all('.comment')[1].innerText)"_s);
         person.checkLayout(u"set-objection"_s);
         QCOMPARE(statusesOf(ids), u"pending pending pending"_s);
-        person.expect(
-            u"String(posts) === 'approve' && !isPaused && !front.querySelector('form').requestSubmit()"_s);
+        person.press(u"Approve 2 requests"_s);
         person.see(u"3 of 3 secrets were written."_s);
     }
 
@@ -328,7 +317,6 @@ private Q_SLOTS:
         person.press(u"Approve set…"_s);
         person.see(u"1 other request in this set needs someone else's approval."_s);
         person.miss(u"hidden/b"_s);
-        person.miss(u"last approval"_s);
         person.press(u"Approve 1 request"_s);
         person.see(u"waiting for the rest"_s);
         QCOMPARE(statusesOf(ids), u"pending pending"_s);
@@ -340,7 +328,7 @@ private Q_SLOTS:
         const QStringList ids = m_fixture->submitSet(refs, oneValue);
         test::Visitor &person = visit(u"/requests/"_s + ids[0]);
         person.press(u"Approve set…"_s);
-        person.expect(u"!front.querySelector('[aria-busy=true]') && all('.alike > li').length"_s);
+        person.expect(u"!front.querySelector('[aria-busy=true]') && all('.items > li').length"_s);
         m_fixture->writeSecret(refs[1], "not JSON");
         person.press(u"Approve 2 requests"_s);
         person.expect(u"all('.whole-set > .note.bad')[0].innerText.includes('1 of 2 secrets')"_s);
@@ -352,8 +340,7 @@ private Q_SLOTS:
         person.expect(u"all('.notice').length === 1 && "
                       u"all('.notice.bad')[0].innerText.startsWith('Set in prod: 1 of 2')"_s);
         visit(u"/?view=mine"_s, u"developer"_s);
-        person.expect(
-            u"all('.row')[0].querySelector('.tag.bad').innerText === '1 of 2 executed'"_s);
+        person.expect(u"all('.row')[0].querySelector('.tag.bad').innerText === '1 of 2 written'"_s);
     }
 
     void memberOfAPartlyWrittenSetShowsTheFailure()
@@ -373,7 +360,7 @@ private Q_SLOTS:
         person.pressKey(u"/"_s);
         person.type({}, refs[0]);
         person.expect(u"all('.row').length === 1 && "
-                      u"all('.row .tag.bad')[0].innerText === 'set: 1 of 2 executed'"_s);
+                      u"all('.row .tag.bad')[0].innerText === '1 of 2 written'"_s);
         person.expect(nothingIsGreen);
 
         // Only the secret that wasn't written can be requested again.
@@ -416,12 +403,17 @@ private Q_SLOTS:
         person.type(u"Reason"_s, u"Not during the sale"_s);
         person.checkLayout(u"set-rejection"_s);
         person.press(u"Reject set"_s);
-        person.expect(u"all('.members .tag.bad').length === 3 && String(posts) === 'reject'"_s);
+        person.expect(u"all('.members .tag.bad').length === 3 && String(posts) === 'decisions'"_s);
+        for (const QString &id : {ids[0], ids[2]}) {
+            visit(u"/requests/"_s + id, u"developer"_s);
+            person.expect(
+                u"/Rejected by Marta.*Reason: Not during the sale/.test(all('.whole-set > .note')[0].innerText)"_s);
+        }
 
         ids = m_fixture->submitSet(refs, oneValue);
         visit(u"/requests/"_s + ids[2], u"developer"_s).press(u"Withdraw set…"_s);
         person.press(u"Withdraw set"_s);
-        person.expect(u"front === document.body && String(posts) === 'cancel'"_s);
+        person.expect(u"front === document.body && String(posts) === 'decisions'"_s);
         QCOMPARE(statusesOf(ids), u"cancelled cancelled cancelled"_s);
     }
 
@@ -452,15 +444,15 @@ private Q_SLOTS:
         QTRY_COMPARE(broker().count("running_accesses"), 0);
     }
 
-    void setOfReadsIsDecidedWithOneCallPerMember()
+    void setOfReadsIsDecidedWithOneCall()
     {
         allowEmergencies();
         const QStringList refs = addSecrets(u"shop/prod/read-"_s, 2);
         QStringList ids = m_fixture->submitSet(refs, QJsonArray());
         test::Visitor &person = visit(u"/requests/"_s + ids[0], u"developer"_s);
         person.press(u"Withdraw set…"_s);
-        person.press(u"Withdraw set"_s);
-        person.expect(u"front === document.body && String(posts) === 'cancel,cancel'"_s);
+        person.press(u"Withdraw 2 requests"_s);
+        person.expect(u"front === document.body && String(posts) === 'decisions'"_s);
 
         ids = m_fixture->submitSet(refs, QJsonArray());
         visit(u"/requests/"_s + ids[0]).press(u"Reject set…"_s);
@@ -473,7 +465,7 @@ private Q_SLOTS:
         visit(u"/requests/"_s + ids[0]).press(u"Emergency…"_s);
         person.type(u"Reason"_s, u"INC-7"_s);
         person.press(u"Approve without votes"_s);
-        person.expect(u"front === document.body && String(posts) === 'emergency,emergency'"_s);
+        person.expect(u"front === document.body && String(posts) === 'decisions'"_s);
         QTRY_COMPARE(statusesOf(ids), u"executed executed"_s);
     }
 
@@ -487,7 +479,7 @@ private Q_SLOTS:
         person.type(u"Reason"_s, u"INC-8: logins fail"_s);
         const QString correction = correct(ids[1], refs[1], {{u"PASSWORD"_s, u"changeme"_s}});
         person.press(u"Approve without votes"_s);
-        person.see(u"This set has changed. Review it, then approve again."_s);
+        person.see(u"This set has a new value problem."_s);
         person.see(u"looks like a placeholder"_s);
         person.checkLayout(u"set-emergency"_s);
         QCOMPARE(statusesOf({ids[0], correction}), u"pending pending"_s);
@@ -512,10 +504,9 @@ private Q_SLOTS:
         SlowSet set(broker(), QString::fromLatin1(QTest::currentDataTag()), misspelledValue);
         test::Visitor &person = visit(u"/requests/"_s + set.ids[0]);
         person.press(button);
-        person.expect(u"all('.alike [aria-busy=true]').length === 2"_s);
+        person.expect(u"all('.items[aria-busy=true]').length === 1"_s);
         set.store.work();
-        person.see(u"A new key looks similar to an existing one."_s);
-        person.see(u"1 request at the top has a warning"_s);
+        person.see(u"The secret has no key “PASWORD”."_s);
         person.expect(listedSecrets + u" === 'b,a' && !front.querySelector('[aria-busy=true]')"_s);
         m_fixture->post(set.ids[0], u"cancel"_s, set.name);
     }
@@ -536,30 +527,9 @@ private Q_SLOTS:
         set.store.secrets[u"renamed/b"_s] = {.keys = {u"PASSWORDS"_s}, .version = 2};
         set.submit(u"b"_s, oneValue, {{u"corrects_id"_s, set.ids[1]}});
         person.press(u"Approve 2 requests"_s);
-        person.see(u"A request in this set was corrected."_s);
+        person.see(u"The requester has corrected a request."_s);
         set.store.work();
-        person.see(u"A new key looks similar to an existing one."_s);
-        m_fixture->post(set.ids[0], u"cancel"_s, set.name);
-    }
-
-    void commentThatArrivesWhileWaitingForKeysBlocksFinalVote()
-    {
-        SlowSet set(broker(), u"doubted"_s, oneValue);
-        test::Visitor &person = visit(u"/requests/"_s + set.ids[0]);
-        // Hold the dialog's reloads, so that the first one finds both the comment and the approval.
-        person.browser.evaluate(uR"(
-            const held = new Promise((resolve) => window.release = resolve);
-            window.intercept = (verb) => verb === 'requests' && document.querySelector('dialog[open]') ? held : undefined;)"_s);
-        person.press(u"Approve set…"_s);
-        person.see(u"Approve 2 requests"_s);
-        m_fixture->post(set.ids[1], u"comments"_s, u"carla"_s, {{u"text"_s, u"Do not approve"_s}});
-        m_fixture->post(set.ids[1], u"approve"_s, u"admin"_s);
-        set.store.work();
-        person.expect(u"!release()"_s);
-        person.press(u"Approve 1 request"_s);
-        person.see(u"This set has a new comment."_s);
-        person.see(u"Do not approve"_s);
-        QCOMPARE(votesOn(set.ids[0]), 0);
+        person.see(u"The secret has no key “PASSWORD”."_s);
         m_fixture->post(set.ids[0], u"cancel"_s, set.name);
     }
 
@@ -574,7 +544,7 @@ private Q_SLOTS:
         m_fixture->post(ids[2], u"comments"_s, u"carla"_s, {{u"text"_s, u"Do not approve"_s}});
         test::Visitor &person = visit(u"/requests/"_s + ids[0], u"omar"_s);
         person.press(u"Emergency…"_s);
-        person.see(u"An approver must review it afterwards."_s);
+        person.see(u"An approver must review each request afterwards."_s);
         person.miss(u"notified"_s);
         person.expect(u"all('[name=reason]')[0].getBoundingClientRect().bottom <= "
                       u"all('.fields')[0].getBoundingClientRect().bottom"_s);
@@ -590,7 +560,7 @@ private Q_SLOTS:
         person.expect(u"/outage-3[^]*comment/.test(all('.members li')[0].innerText)"_s);
         person.expect(u"all('.row .tag').some((each) => each.innerText === 'comment')"_s);
         person.press(u"Review only shop/prod/outage-1…"_s);
-        person.see(u"Any other reviews in the set stay open."_s);
+        person.see(u"This decision leaves the others as they are."_s);
         person.type(u"Comment"_s, u"Needed"_s);
         person.press(u"Close review"_s);
         person.see(u"reviewed the emergency approval"_s);
@@ -598,16 +568,46 @@ private Q_SLOTS:
         person.checkLayout(u"set-to-review"_s);
 
         person.press(u"Review set…"_s);
-        person.expect(listedSecrets + u" === 'outage-3,outage-2,outage-4'"_s);
+        person.expect(listedSecrets + u" === 'outage-3,outage-2,outage-4,outage-1'"_s);
         person.see(u"Do not approve"_s);
         person.expect(u"front.innerText.split('The shop is down').length === 2"_s);
         person.checkLayout(u"set-review"_s);
         m_fixture->post(ids[1], u"review"_s, u"carla"_s, {{u"comment"_s, u"Fine"_s}});
         person.type(u"Comment"_s, u"Needed"_s);
         person.press(u"Close 3 reviews"_s);
-        person.see(u"may not have been saved for shop/prod/outage-2,"_s);
-        person.press(u"OK"_s);
+        person.see(u"Nothing was submitted."_s);
+        person.press(u"Close 2 reviews"_s);
         person.expect(u"all('.whole-set > .note.good')[0].innerText.endsWith('were written.')"_s);
+    }
+
+    void largeSetDoesNotPushOlderRequestsOutOfMine()
+    {
+        const QString ref = addSecrets(u"shop/prod/older-"_s, 1).front();
+        m_fixture->submit(u"developer"_s, ref, oneValue);
+        m_fixture->submitSet(addSecrets(u"shop/prod/large-"_s, 50), oneValue);
+        test::Visitor &person = visit(u"/?view=mine"_s, u"developer"_s);
+        person.expect(
+            uR"(/Change 50 secrets[^|]*\|[^|]*older-1/.test(all('.row').map((row) => row.innerText).join('|')))"_s);
+    }
+
+    void pendingUndoIsShownInsteadOfOfferingAnother()
+    {
+        SlowSet set(broker(), u"undone"_s, oneValue);
+        for (const QString &id : std::as_const(set.ids))
+            broker().approve(id);
+        set.store.work();
+        test::Visitor &person = visit(u"/requests/"_s + set.ids[0], set.name);
+        person.press(u"Undo set…"_s);
+        person.type(u"Reason"_s, u"Too early"_s);
+        person.press(u"Request undo of 2 secrets"_s);
+        person.press(u"Show original change"_s);
+        person.see(u"An undo has been requested."_s);
+        person.expect(u"!all('button').some((each) => each.innerText.startsWith('Undo'))"_s);
+        person.press(u"Show undo request"_s);
+        person.press(u"Withdraw set…"_s);
+        person.press(u"Withdraw set"_s);
+        person.press(u"Show original change"_s);
+        person.see(u"Undo set…"_s);
     }
 
     void actionStartsOnRequestersLineOnAPhone()

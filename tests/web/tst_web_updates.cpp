@@ -24,7 +24,6 @@ const QString spy = uR"(
     window.fetch = async (url, options) => {
         const isPlainLook = /requests\/[0-9a-f-]{36}$/.test(url.pathname) && !options.headers.has('Prefer');
         calls.push({path: url.pathname, query: url.search, isPlainLook});
-        if (isPlainLook && window.holdsLook) await new Promise(() => window.holdsLook = false);
         ++running;
         const reply = await realFetch(url, options).finally(() => --running);
         if (!url.pathname.endsWith('/events')) return reply;
@@ -50,7 +49,7 @@ const QString pollLater = uR"(
 const QString truncatedList = uR"(
     return Promise.all(['waiting_list.js', 'api.js', 'event_effects.js'].map(load)).then(([{waitingList}, {get}, {isAgentProgress}]) => {
         const truncated = waitingList(5);
-        const query = {may_decide: 'true', with_reviews: 'true', with_summary: 'true'};
+        const query = {fold_sets: 'true', may_decide: 'true', with_reviews: 'true', with_summary: 'true'};
         let seen = 0;
         window.asText = (rows) => rows.map((row) => JSON.stringify(row)).sort().join();
         window.catchUp = async () => {
@@ -160,6 +159,21 @@ private Q_SLOTS:
         person.expect(u"loadsAll()"_s);
     }
 
+    void requestersPageShowsANewWarningAtTheNextPoll()
+    {
+        const QJsonObject values{{u"PASSWORD"_s, u"new"_s}};
+        test::Visitor &person = openRequest();
+        person.signIn(m_fixture->directUrl + u"/requests/"_s + m_id, u"developer"_s);
+        person.expect(u"heard.includes('id: ')"_s);
+        beginFiveMinutes();
+        moveTheStream();
+        person.expect(u"all('.thread .prose').length === 2 && running === 0"_s);
+        const QString other = m_fixture->submit(u"admin"_s, u"shop/prod/db"_s, values);
+        person.expect(u"!poll()"_s);
+        person.see(u"Another open request also changes the same key."_s);
+        m_fixture->post(other, u"cancel"_s, u"admin"_s);
+    }
+
     void stalledEventStreamKeepsShortPollInterval()
     {
         test::Visitor &person = openRequest();
@@ -200,8 +214,7 @@ private Q_SLOTS:
         person.browser.evaluate(u"calls = []"_s);
         person.press(u"Approve"_s);
         person.see(u"An agent wrote 1 value."_s);
-        // Only the recheck before the vote.
-        person.expect(u"calls.filter(({isPlainLook}) => isPlainLook).length === 1"_s);
+        person.expect(u"!calls.some(({isPlainLook}) => isPlainLook)"_s);
     }
 
     void mineTabShowsCommentBadgeUntilRequesterReplies()
@@ -247,7 +260,6 @@ private Q_SLOTS:
         broker().addUser(u"dora"_s, {u"developer"_s});
         test::Visitor &person = openRequest(u"dora"_s);
         QVERIFY(!QTest::currentTestFailed());
-        person.browser.evaluate(u"window.holdsLook = true"_s);
         person.press(u"Approve…"_s);
         person.see(u"Approve this request?"_s);
         broker().sql("UPDATE users SET enabled = false WHERE email = 'dora@example.org'");
