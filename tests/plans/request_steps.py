@@ -87,7 +87,14 @@ def sets(stage):
     stage.api(f"POST requests/{ids[1]}/approve", {"seen_comments": []}, scene.approver.headers)
     approve(ids[2:])
     stage.api(f"POST requests/{ids[0]}/cancel", {}, developer)
-    approve(submit_set())
+    for action, text in (("reject", "Not today."), ("approve", "")):
+        decision = {"action": action, "request_ids": submit_set()}
+        token = stage.api("POST decisions/preview", decision, scene.approver.headers)["token"]
+        stage.api("POST decisions", decision | {"text": text, "seen": token}, scene.approver.headers)
+    similar = {"action": "approve", "request_ids": [stage.api("POST requests", change, developer)["id"] for change in changes]}
+    stage.api("POST decisions/preview", similar | {"include": "similar"}, scene.approver.headers)
+    stage.api("POST decisions/preview", similar | {"request_ids": similar["request_ids"][:1]}, scene.approver.headers)
+    stage.api("POST decisions", similar, scene.approver.headers)
     stage.finish_jobs(team.agent)
     ids = submit_set()
     stage.api(f"POST requests/{ids[0]}/reject", {"reason": "Too early."}, scene.approver.headers)

@@ -17,9 +17,9 @@ const QString sharesKey =
 /// executed, its approvers have settled the matter.
 const QString endedRequests = uR"(
     SELECT e.id, e.set_id, e.type, e.status FROM access_requests e
-    WHERE e.secret_id = wanted.secret_id AND e.status IN ('rejected', 'cancelled')
+    WHERE e.secret_id = wanted.secret_id AND e.requester_id = wanted.requester_id AND e.status IN ('rejected', 'cancelled')
       AND e.finished_at > wanted.created_at - interval '7 days'
-      AND CASE WHEN e.id <> wanted.id AND e.requester_id = wanted.requester_id AND e.type = wanted.type
+      AND CASE WHEN e.id <> wanted.id AND e.type = wanted.type
                     AND (e.status = 'rejected' OR e.comment_count > 0) AND %1
           THEN NOT EXISTS (
             SELECT FROM access_requests x

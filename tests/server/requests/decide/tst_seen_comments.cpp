@@ -1,11 +1,9 @@
-// Approvals that name the comments that their approver saw, with the cases that all clients share.
+// Approvals that name the comments that their approver saw.
 #include "server/requests/access_request_repository.h"
 #include "server/requests/decide/comment_repository.h"
 #include "tests/server/requests/sets/set_broker.h"
 #include "tests/support/broker/secret_fixture.h"
 
-#include <QFile>
-#include <QJsonDocument>
 #include <QTest>
 #include <QTimer>
 
@@ -30,16 +28,6 @@ private:
             .toString();
     }
 
-    QStringList submitAll(const QString &kind, int count)
-    {
-        if (kind.startsWith("set"_L1))
-            return m_fixture->submitSet(test::set_broker::threeSecrets.first(count));
-        QStringList ids;
-        for (int number = 0; number < count; ++number)
-            ids.append(submit(number));
-        return ids;
-    }
-
     Reply step(const QString &id, const QString &verb, const QJsonObject &body,
                const QString &who = u"approver"_s)
     {
@@ -51,36 +39,10 @@ private:
         QCOMPARE(step(id, u"comments"_s, {{u"text"_s, text}}, who).status, 201);
     }
 
-    void postComments(const QJsonObject &testCase, const QStringList &ids, const QString &when)
-    {
-        for (const QJsonValue one : testCase[u"comments"].toArray()) {
-            const QString by = one[u"by"].toString();
-            if (one[u"when"] == when)
-                comment(ids.at(one[u"on"].toInt()), by == "requester"_L1 ? u"developer"_s : by,
-                        one[u"text"].toString());
-        }
-    }
-
     /// Returns one member of each comment that the approver is shown.
     QStringList shown(const QString &id, const QString &member)
     {
         return eachOf(m_fixture->request(id).value(u"colleague_comments"), member);
-    }
-
-    QStringList shownTexts(const QStringList &ids)
-    {
-        QStringList texts;
-        for (const QString &id : ids)
-            texts += shown(id, u"text"_s);
-        return texts;
-    }
-
-    QList<QStringList> shownIds(const QStringList &ids)
-    {
-        QList<QStringList> seen;
-        for (const QString &id : ids)
-            seen.append(shown(id, u"id"_s));
-        return seen;
     }
 
     static QJsonObject seeing(const QStringList &commentIds, QJsonObject more = {})
@@ -92,40 +54,6 @@ private:
     static bool isUnseenComment(const Reply &reply)
     {
         return reply.status == 412 && test::set_broker::pointerOf(reply) == "/seen_comments"_L1;
-    }
-
-    QJsonArray approveSetInEmergency(const QStringList &ids, const QList<QStringList> &seen)
-    {
-        QJsonArray members;
-        QJsonArray indexes;
-        for (qsizetype at = 0; at < ids.size(); ++at) {
-            members.append(seeing(seen[at], {{u"id"_s, ids[at]}}));
-            indexes.append(at);
-        }
-        const Reply reply = step(ids.first(), u"emergency"_s,
-                                 {{u"reason"_s, u"outage"_s}, {u"set_members"_s, members}});
-        return isUnseenComment(reply) ? indexes : QJsonArray();
-    }
-
-    /// Returns the indexes of the requests that were refused because of a comment.
-    QJsonArray approveAll(const QString &kind, const QStringList &ids,
-                          const QList<QStringList> &seen)
-    {
-        const QJsonObject reason{{u"reason"_s, u"outage"_s}};
-        if (kind == "set_emergency"_L1 && !ids.isEmpty())
-            return approveSetInEmergency(ids, seen);
-        QStringList inSet;
-        for (const QStringList &ofMember : kind == "set"_L1 ? seen : QList<QStringList>())
-            inSet += ofMember;
-        QJsonArray refused;
-        for (qsizetype at = 0; at < ids.size(); ++at) {
-            const Reply reply = kind == "emergency"_L1
-                                    ? step(ids[at], u"emergency"_s, seeing(seen[at], reason))
-                                    : step(ids[at], u"approve"_s, seeing(seen[at] + inSet));
-            if (isUnseenComment(reply))
-                refused.append(at);
-        }
-        return refused;
     }
 
 private Q_SLOTS:
@@ -141,73 +69,44 @@ private Q_SLOTS:
 
     void init() { m_fixture->forgetRequests(); }
 
-    void unseenCommentBlocksApproval_data()
-    {
-        QTest::addColumn<QJsonObject>("testCase");
-        QFile file(qEnvironmentVariable("SB_SOURCE_DIR") +
-                   u"/tests/contract/objection_cases.json"_s);
-        QVERIFY(file.open(QIODevice::ReadOnly));
-        const QJsonArray cases = QJsonDocument::fromJson(file.readAll())[u"cases"].toArray();
-        QVERIFY(!cases.isEmpty());
-        for (const QJsonValue one : cases)
-            QTest::newRow(qPrintable(one[u"name"].toString())) << one.toObject();
-    }
-
-    void unseenCommentBlocksApproval()
-    {
-        QFETCH(const QJsonObject, testCase);
-        const QString kind = testCase[u"kind"].toString();
-        const QStringList ids = submitAll(kind, testCase[u"requests"].toInt());
-        postComments(testCase, ids, u"before"_s);
-        // Clients leave a request with a comment out of a batch, so the table doesn't list its
-        // text.
-        if (kind != "batch"_L1)
-            QCOMPARE(shownTexts(ids), test::textsOf(testCase[u"shown"]));
-        const QList<QStringList> seen = shownIds(ids);
-        postComments(testCase, ids, u"during"_s);
-        if (testCase[u"action"] == "reject"_L1) {
-            QCOMPARE(step(ids.value(1, ids.first()), u"reject"_s, {{u"reason"_s, u"no"_s}}).status,
-                     200);
-            return;
-        }
-        const QJsonArray refused = approveAll(kind, ids, seen);
-        QCOMPARE(refused, testCase[u"refused"].toArray());
-        QCOMPARE(m_fixture->count("approvals") + m_fixture->count("emergencies"),
-                 ids.size() - refused.size());
-        QStringList left;
-        for (const QJsonValue at : refused)
-            left.append(ids.at(at.toInt()));
-        QCOMPARE(shownTexts(left), test::textsOf(testCase[u"shown_after_refusal"]));
-        QCOMPARE(approveAll(kind, left, shownIds(left)), QJsonArray());
-        QCOMPARE(m_fixture->count("access_requests WHERE status = 'approved'"), ids.size());
-    }
-
-    void unseenCommentOnApprovedMemberBlocksApprovalOfSet_data()
+    void eachColleaguesLatestCommentMustBeSeen_data()
     {
         QTest::addColumn<QString>("verb");
-        QTest::newRow("last vote") << u"approve"_s;
-        QTest::newRow("emergency") << u"emergency"_s;
+        QTest::addColumn<QJsonObject>("body");
+        QTest::newRow("vote") << u"approve"_s << QJsonObject();
+        QTest::newRow("emergency") << u"emergency"_s << QJsonObject{{u"reason"_s, u"outage"_s}};
+    }
+
+    void eachColleaguesLatestCommentMustBeSeen()
+    {
+        QFETCH(const QString, verb);
+        QFETCH(const QJsonObject, body);
+        const QString id = submit(0);
+        comment(id, u"colleague"_s, u"Wait"_s);
+        comment(id, u"other_colleague"_s, u"The ticket is OPS-12"_s);
+        const QStringList before = shown(id, u"id"_s);
+        comment(id, u"colleague"_s, u"Do not approve"_s);
+        QCOMPARE(shown(id, u"text"_s),
+                 (QStringList{u"The ticket is OPS-12"_s, u"Do not approve"_s}));
+        const QStringList latest = shown(id, u"id"_s);
+        for (const QStringList &seen : {QStringList(), before, latest.last(1)})
+            QVERIFY(isUnseenComment(step(id, verb, seeing(seen, body))));
+        comment(id, u"developer"_s, u"It is fine"_s);
+        comment(id, u"approver"_s, u"Looks right"_s);
+        QCOMPARE(step(id, verb, seeing(latest, body)).status, 200);
     }
 
     void unseenCommentOnApprovedMemberBlocksApprovalOfSet()
     {
-        QFETCH(const QString, verb);
         const QStringList ids = m_fixture->submitSet({u"app/a"_s, u"free/b"_s, u"app/c"_s});
         m_fixture->approve(ids[0]);
         comment(ids[0], u"colleague"_s, u"Wrong database"_s);
         comment(ids[1], u"colleague"_s, u"Wait"_s);
-        const auto send = [&](const QStringList &seen) {
-            const QJsonObject emergency{
-                {u"reason"_s, u"outage"_s},
-                {u"set_members"_s, QJsonArray{seeing({}, {{u"id"_s, ids[2]}})}}};
-            return step(ids[2], verb,
-                        seeing(seen, verb == "approve"_L1 ? QJsonObject() : emergency));
-        };
         const QStringList all = shown(ids[0], u"id"_s) + shown(ids[1], u"id"_s);
         for (const QStringList &seen : {QStringList(), all.first(1), all.last(1)})
-            QVERIFY(isUnseenComment(send(seen)));
+            QVERIFY(isUnseenComment(step(ids[2], u"approve"_s, seeing(seen))));
         QCOMPARE(m_fixture->jobCount(), 0);
-        QCOMPARE(send(all).status, 200);
+        QCOMPARE(step(ids[2], u"approve"_s, seeing(all)).status, 200);
         QCOMPARE(m_fixture->jobCount(), 3);
     }
 

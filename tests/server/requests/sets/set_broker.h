@@ -114,6 +114,17 @@ public:
         return act(u"reject"_s, id, who, {{u"reason"_s, u"wrong release"_s}});
     }
 
+    /// Calls POST /decisions. `more` adds members.
+    Reply decide(const QString &action, const QStringList &ids, const QString &who = approver,
+                 QJsonObject more = {})
+    {
+        more.insert(u"action"_s, action);
+        more.insert(u"request_ids"_s, QJsonArray::fromStringList(ids));
+        if (action != "approve"_L1 && action != "withdraw"_L1 && !more.contains(u"text"))
+            more.insert(u"text"_s, u"outage"_s);
+        return send("POST", u"/decisions"_s, more, who);
+    }
+
     Reply cancel(const QString &id) { return act(u"cancel"_s, id, developer); }
 
     /// Returns the statuses, separated by spaces.

@@ -15,15 +15,9 @@ class TestSetDecisions : public QObject
 private:
     std::unique_ptr<SetBroker> m_broker;
 
-    Reply emergency(const QString &id, const QStringList &members, const QString &who)
+    Reply emergency(const QStringList &members, const QString &who)
     {
-        QJsonObject body{{u"reason"_s, u"outage"_s}};
-        QJsonArray shown;
-        for (const QString &member : members)
-            shown.append(QJsonObject{{u"id"_s, member}, {u"seen_warnings"_s, QJsonArray()}});
-        if (!members.isEmpty())
-            body.insert(u"set_members"_s, shown);
-        return m_broker->act(u"emergency"_s, id, who, body);
+        return m_broker->decide(u"emergency"_s, members, who);
     }
 
 private Q_SLOTS:
@@ -219,12 +213,13 @@ private Q_SLOTS:
         QVERIFY(members[0][u"may_use_emergency"].isUndefined());
         QCOMPARE(members[1][u"may_use_emergency"], true);
         QCOMPARE(m_broker->read(u"/requests?may_use_emergency=true"_s, oncall).toArray().size(), 2);
-        // A released client names no members.
-        QCOMPARE(emergency(ids[0], {}, oncall).error(), u"wrong_state"_s);
-        for (const QStringList &wrong : {ids.mid(0, 1), ids, QStringList{ids[0], ids[0]}})
-            QCOMPARE(pointerOf(emergency(ids[0], wrong, oncall)), u"/set_members"_s);
+        QCOMPARE(
+            m_broker->act(u"emergency"_s, ids[0], oncall, {{u"reason"_s, u"outage"_s}}).error(),
+            u"wrong_state"_s);
+        for (const QStringList &wrong : {ids.mid(0, 1), ids})
+            QCOMPARE(pointerOf(emergency(wrong, oncall)), u"/request_ids"_s);
         QCOMPARE(m_broker->count("emergencies"), 0);
-        QCOMPARE(emergency(ids[0], ids.mid(0, 2), oncall).status, 200);
+        QCOMPARE(emergency(ids.mid(0, 2), oncall).status, 200);
         QCOMPARE(m_broker->statuses(ids), u"approved approved approved"_s);
         QCOMPARE(m_broker->count("emergencies WHERE reviewed_at IS NULL"), 2);
         QCOMPARE(m_broker->value("SELECT metadata ->> 'approves' FROM audit_events WHERE action = "
@@ -239,27 +234,21 @@ private Q_SLOTS:
         const QString who = u"app-oncall"_s;
         m_broker->grant(m_broker->addUser(who), u"oncall"_s, R"({"secret_ref_prefix":"app/"})");
         const QStringList ids = m_broker->submitSet({u"app/a"_s, u"other/hidden"_s});
-        const Reply refused = emergency(ids[0], ids, who);
+        const Reply refused = emergency({ids[0]}, who);
         QCOMPARE(refused.error(), u"not_eligible"_s);
         QVERIFY(!refused.body.contains("hidden"));
         m_broker->approve(ids[1]);
-        QCOMPARE(emergency(ids[0], {ids[0]}, who).status, 200);
+        QCOMPARE(emergency({ids[0]}, who).status, 200);
         QCOMPARE(m_broker->jobCount(), 2);
     }
 
-    void invalidEmergencyApprovalIsRejectedForWholeSet()
+    void expiredMemberBlocksEmergencyApprovalOfSet()
     {
         const QString who = u"responder"_s;
         m_broker->addUser(who, {u"oncall"_s});
         const QStringList ids = m_broker->submitSet({u"app/x"_s, u"app/y"_s});
-        const QString &first = ids[0];
-        const QString rival = m_broker->submitId(changeOf(u"app/y"_s));
-        QCOMPARE(pointerOf(emergency(first, ids, who)), u"/seen_warnings"_s);
-        QCOMPARE(emergency(rival, {rival}, who).error(), u"invalid_value"_s);
-        QCOMPARE(emergency(first, QStringList(51, first), who).status / 100, 4);
-        QCOMPARE(m_broker->cancel(rival).status, 200);
         m_broker->update(ids[1], "expires_at = now()");
-        QCOMPARE(emergency(first, ids, who).error(), u"not_pending"_s);
+        QCOMPARE(emergency(ids, who).error(), u"not_pending"_s);
         QCOMPARE(m_broker->count("emergencies") + m_broker->jobCount(), 0);
     }
 };

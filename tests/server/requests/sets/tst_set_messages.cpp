@@ -169,12 +169,9 @@ private Q_SLOTS:
     {
         m_broker->addUser(u"oncall"_s, {u"oncall"_s});
         const QStringList ids = m_broker->submitSet({u"other/a"_s, u"other/b"_s});
-        const QJsonArray members{QJsonObject{{u"id"_s, ids[0]}}, QJsonObject{{u"id"_s, ids[1]}}};
-        QCOMPARE(m_broker
-                     ->act(u"emergency"_s, ids[0], u"oncall"_s,
-                           {{u"reason"_s, u"outage"_s}, {u"set_members"_s, members}})
-                     .status,
-                 200);
+        QCOMPARE(
+            m_broker->decide(u"emergency"_s, ids, u"oncall"_s, {{u"text"_s, u"outage"_s}}).status,
+            200);
         const QString subject =
             u": Review needed: oncall used emergency approval for developer’s 2 requests to change 2 secrets"_s;
         QCOMPARE(subjects(), QStringList({u"admin"_s + subject, u"approver"_s + subject,

@@ -91,12 +91,9 @@ private Q_SLOTS:
         m_broker->addUser(u"oncall"_s, {u"oncall"_s});
         const QString single = m_broker->submitId(changeOf(u"app/single"_s));
         const QStringList ids = m_broker->submitSet(twoSecrets);
-        const QJsonArray members{QJsonObject{{u"id"_s, ids[0]}}, QJsonObject{{u"id"_s, ids[1]}}};
-        QCOMPARE(m_broker
-                     ->act(u"emergency"_s, ids[0], u"oncall"_s,
-                           {{u"reason"_s, u"hunter2"_s}, {u"set_members"_s, members}})
-                     .status,
-                 200);
+        QCOMPARE(
+            m_broker->decide(u"emergency"_s, ids, u"oncall"_s, {{u"text"_s, u"hunter2"_s}}).status,
+            200);
         for (const QString &part : {u"justification"_s, u"emergency"_s})
             QCOMPARE(m_broker->act(u"redact"_s, ids[1], u"admin"_s, {{u"part"_s, part}}).status,
                      204);
