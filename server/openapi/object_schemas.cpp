@@ -55,6 +55,16 @@ template <api::HasFields Object> QJsonObject responseWithSecretSchema()
     return schema;
 }
 
+/// A request has two schemas, so its struct can't name one.
+QJsonObject decisionItemSchema()
+{
+    QJsonObject schema = responseSchema<api::DecisionItem>();
+    QJsonObject properties = schema.value("properties"_L1).toObject();
+    properties.insert(u"request"_s, schemaRef(u"AccessRequestWithApprovals"_s));
+    schema.insert(u"properties"_s, properties);
+    return schema;
+}
+
 } // namespace
 
 // NOLINTNEXTLINE(readability-function-size): a table with one line for each object
@@ -106,7 +116,7 @@ QJsonObject objectSchemas()
         {u"DecisionConcern"_s, responseSchema<api::DecisionConcern>()},
         {u"DecisionDetail"_s, responseSchema<api::DecisionDetail>()},
         {u"DecisionInput"_s, creationSchema<api::DecisionInput>()},
-        {u"DecisionItem"_s, responseSchema<api::DecisionItem>()},
+        {u"DecisionItem"_s, decisionItemSchema()},
         {u"DecisionPreview"_s, responseSchema<api::DecisionPreview>()},
         {u"DecisionPreviewInput"_s, creationSchema<api::DecisionPreviewInput>()},
         {u"DefaultMountEdit"_s, changeSchema<api::DefaultMountEdit>()},

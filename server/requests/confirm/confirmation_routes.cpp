@@ -6,6 +6,22 @@
 
 namespace sb::handlers {
 
+using namespace Qt::StringLiterals;
+
+namespace {
+
+api::DecisionInput decisionFrom(const Request &request)
+{
+    const auto body = orRefuse(request.jsonObject());
+    auto input = orRefuse(api::newObjectFrom<api::DecisionInput>(body.root()));
+    // A program that has lost its token must not skip the check unnoticed.
+    if (input.seen.isEmpty() && body.root().member(u"seen"))
+        http::refuse(core::ErrorCode::InvalidValue, u"must not be empty"_s, u"/seen"_s);
+    return input;
+}
+
+} // namespace
+
 void addConfirmationRoutes(Routes &routes, const services::DecisionService &decisions,
                            const QString &pagesUrl)
 {
@@ -18,14 +34,12 @@ void addConfirmationRoutes(Routes &routes, const services::DecisionService &deci
     });
 
     const auto checkReplay = [&](const Request &request) {
-        orRefuse(decisions.checkVisible(request.call,
-                                        newObjectFrom<api::DecisionInput>(request).requestIds));
+        orRefuse(decisions.checkVisible(request.call, decisionFrom(request).requestIds));
         return Response::noContent();
     };
     routes.post(paths::decisions, {.idempotency = Idempotency::Replay, .replayCheck = checkReplay},
                 [&](const Request &request) {
-                    auto decided = orRefuse(
-                        decisions.decide(request.call, newObjectFrom<api::DecisionInput>(request)));
+                    auto decided = orRefuse(decisions.decide(request.call, decisionFrom(request)));
                     for (api::AccessRequest &one : decided) {
                         one.approvals.reset();
                         one.url = api::requestUrl(pagesUrl, one.id);

@@ -21,7 +21,8 @@ public:
         const QJsonValue project = create(u"/projects"_s, {{u"name"_s, u"shop"_s}}).value(u"id");
         for (const QString &name : {u"dev"_s, u"prod"_s}) {
             const QString id =
-                create(u"/environments"_s, {{u"project_id"_s, project}, {u"name"_s, name}})
+                create(u"/environments"_s,
+                       {{u"project_id"_s, project}, {u"name"_s, name}, {u"type"_s, name}})
                     .value(u"id")
                     .toString();
             const QJsonObject target{{u"provider_type"_s, u"vault"_s},

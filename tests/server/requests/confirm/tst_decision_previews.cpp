@@ -40,8 +40,8 @@ private Q_SLOTS:
 
     void singleRequestHasItsSentencesAndHistory()
     {
-        const QString id =
-            m_broker->submitId(changeOf(u"app/db"_s, {{u"justification"_s, u"{x}"_s}}));
+        const QString id = m_broker->submitId(changeOf(u"app/db"_s));
+        m_broker->update(id, "justification = '{x}'");
         const QJsonObject preview = m_broker->preview({id});
         QCOMPARE(preview[u"sentence"], u"developer wants to change 1 key in app/db."_s);
         QCOMPARE(preview[u"effect_text"],
