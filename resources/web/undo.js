@@ -6,7 +6,7 @@ import {Slip, ask, closeDialogs, faultLine, field, messageOf, pinnedField} from 
 import {laterField} from './later_field.js';
 import {follow} from './notices.js';
 import {productionTag, secretText} from './request_text.js';
-import {navigate} from './router.js';
+import {addressOf, navigate} from './router.js';
 import {me} from './session.js';
 import {checkSet, refusedMemberOf, setSubmitter} from './set_submission.js';
 import {isSetOpen, loadMembers, sharedPlace} from './sets.js';
@@ -152,7 +152,10 @@ export async function undoSet(members, chosen) {
     throw new Error(`${sets.outcomeText()} The undo of ${secretText(undoable[refused.at].member)} was refused.`);
   }
 
+  const {open_undo_id: openUndo} = members[0].set;
   const fields = [h('p', {}, `${counted(undoable.length, 'secret')} in `, h('strong', {}, await sharedPlace(members[0])), ' ', productionTag(members[0])),
+    openUndo && h('p', {class: 'remark warning'}, 'An undo has already been requested. ',
+      h('a', {href: addressOf(`requests/${openUndo}`)}, 'Show undo request')),
     h('p', {class: 'note plain'}, 'Undoing reverts the keys to their previous values and removes any keys that the set added. No one sees the values. ' +
       (undoable.length > 1 ? 'This creates a new set, which needs the same approvals as any other change to these secrets.'
         : 'This needs the same approvals as any other change to this secret.')), ...leftOut,

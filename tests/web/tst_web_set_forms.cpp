@@ -308,6 +308,12 @@ private Q_SLOTS:
         QCOMPARE(
             broker().value("SELECT undoes_id FROM access_requests WHERE justification = 'OPS-862'"),
             ids[1]);
+
+        person.open(m_fixture->directUrl + u"/secrets/"_s + store.idOf(u"last/b"_s));
+        person.press(u"Undo…"_s);
+        person.see(u"An undo has already been requested."_s);
+        person.press(u"Show undo request"_s);
+        person.see(u"Withdraw…"_s);
     }
 
     void refusedUndoIsShownAtItsSecret()
