@@ -139,7 +139,7 @@ void printOpenRequests(Session &session, const QJsonArray &open, bool isRunning)
         return;
     print(isRunning ? u"\nRunning accesses"_s : u"\nOpen requests"_s);
     if (terminalWidth())
-        return printRequests(rows, false);
+        return printRequests(session, rows, false);
     std::vector<Column> columns = requestListColumns();
     // Drop the location columns, which would only repeat the secret's location.
     std::erase_if(columns, [](const Column &column) { return column.member.contains(u'/'); });

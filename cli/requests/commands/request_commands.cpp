@@ -112,7 +112,7 @@ int listRequests(Session &session, const Invocation &given)
         return showPage(session, found, requestListColumns());
     if (isInbox)
         return showInbox(session, found, filters.size() > 1 || given.has(u"--cursor"_s));
-    printRequests(found.value.toArray(), foldsSets);
+    printRequests(session, found.value.toArray(), foldsSets);
     printHowToContinue(found);
     return exit_codes::done;
 }

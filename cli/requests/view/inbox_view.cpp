@@ -61,13 +61,39 @@ std::vector<api::AccessRequest> requestsOfPage(const QJsonArray &page)
     return requests;
 }
 
+/// True if the entry's summary names a folder, which the server only does if the caller can see
+/// every member. Otherwise, it lists the secrets.
+bool isSetInFolder(const api::AccessRequest &entry)
+{
+    return entry.summary && entry.summary->place.endsWith(u'/');
+}
+
+/// Parses a page that was fetched with `fold_sets`. A set's entry is its newest matching member,
+/// but people know it by the set's ID, so it gets that ID if the caller is sure to be able to look
+/// it up.
+std::vector<api::AccessRequest> entriesOfFoldedPage(Session &session, const QJsonArray &page)
+{
+    std::vector<api::AccessRequest> entries = requestsOfPage(page);
+    std::optional<QUuid> callerId;
+    const auto isOwn = [&](const api::AccessRequest &entry) {
+        if (!callerId)
+            callerId =
+                QUuid(session.get(contract::pathOf(contract::routes::me)).value[u"id"].toString());
+        return entry.requesterId == callerId;
+    };
+    for (api::AccessRequest &entry : entries) {
+        if (entry.set && (isSetInFolder(entry) || isOwn(entry)))
+            entry.id = entry.set->id;
+    }
+    return entries;
+}
+
 /// Returns the title of a request, or of its whole set if the list folds sets.
 QString rowTitle(const api::AccessRequest &request, bool isSet)
 {
     if (!request.summary)
         return requestTitle(request);
-    // A set's place is either a folder or a list of its secrets.
-    const bool listsSecrets = isSet && !request.summary->place.endsWith(u'/');
+    const bool listsSecrets = isSet && !isSetInFolder(request);
     const QString pattern = request.deletesOrRestores() ? u"%1: %2 %3"_s
                             : listsSecrets              ? u"%1: %2: %3"_s
                                                         : u"%1: %2 in %3"_s;
@@ -213,7 +239,7 @@ void printOwnTasks(Session &session)
         if (request.set) {
             print(terminalSafe(u"Your set (%1) has %2. To see it, run: sbctl show %3"_s.arg(
                 request.set->action, request.isPending() ? u"a comment"_s : u"values to reveal"_s,
-                shortenedId(core::toText(request.id)))));
+                shortenedId(core::toText(request.set->id)))));
             continue;
         }
         print((request.isPending()
@@ -257,9 +283,10 @@ void printSummary(const api::AccessRequest &request)
     print(rows.join(u'\n') + u'\n');
 }
 
-void printRequests(const QJsonArray &rows, bool foldsSets)
+void printRequests(Session &session, const QJsonArray &rows, bool foldsSets)
 {
-    for (const api::AccessRequest &request : requestsOfPage(rows)) {
+    for (const api::AccessRequest &request :
+         foldsSets ? entriesOfFoldedPage(session, rows) : requestsOfPage(rows)) {
         const bool isSet = foldsSets && request.set;
         const auto status = isSet ? request.set->status : request.status;
         const bool isOpen =
@@ -292,7 +319,7 @@ void noteDeletesAndRestores(const QJsonArray &rows)
 
 int showInbox(Session &session, const client::JsonResponse &page, bool isFiltered)
 {
-    std::vector<api::AccessRequest> requests = requestsOfPage(page.value.toArray());
+    std::vector<api::AccessRequest> requests = entriesOfFoldedPage(session, page.value.toArray());
     // The server sends the newest request first, but we want the oldest first within each urgency.
     std::ranges::reverse(requests);
     std::ranges::stable_sort(requests, std::ranges::greater(),

@@ -18,7 +18,7 @@ void printSummary(const api::AccessRequest &request);
 /// Prints requests in the inbox's format, with their status and in the given order. If a request
 /// has no summary, its row lists its keys. `foldsSets` says whether the list was fetched with
 /// `fold_sets`.
-void printRequests(const QJsonArray &rows, bool foldsSets);
+void printRequests(Session &session, const QJsonArray &rows, bool foldsSets);
 
 /// Lists the deletes and restores on standard error, because piped output shows them as changes
 /// without keys.

@@ -49,6 +49,15 @@ private Q_SLOTS:
         QVERIFY2(shown.count(u"not today"_s) == 1, qPrintable(shown));
     }
 
+    void requesterSeesTheIdOfASetWithoutAFolder()
+    {
+        const QStringList ids = m_site->readTogether({u"/one/A"_s, u"/two/B"_s});
+        VERIFY_MATCH(shownTo(u"developer"_s, u"request list --limit 1"_s),
+                     ids[0].first(8) + u": read 2 secrets: /one/A and /two/B "_s);
+        for (const QString &id : ids)
+            m_site->post("developer", u"/%1/cancel"_s.arg(id), {});
+    }
+
     void similarRequestsShareARowOfTheInbox()
     {
         const QString first = m_site->change(m_staging[0]);
