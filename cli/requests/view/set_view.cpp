@@ -136,22 +136,17 @@ bool stillNeedsApproval(const AccessRequest &member)
     return member.isPending() && !member.waitsForSet.value_or(false);
 }
 
-QString setAction(const VisibleSet &set)
-{
-    const QString folder = std::cmp_equal(set.members.size(), set.state.size)
-                               ? commonFolderOf(set.members)
-                               : QString();
-    return terminalSafe(folder.isEmpty() ? set.state.action
-                                         : u"%1 in %2"_s.arg(set.state.action, folder));
-}
-
 QString setTitle(const VisibleSet &set)
 {
     const bool seesFirst = set.members.empty() ||
                            std::cmp_equal(set.members.size(), set.state.counts.total()) ||
                            std::ranges::contains(set.members, set.state.id, &AccessRequest::id);
     const QUuid id = seesFirst ? set.state.id : set.members.front().id;
-    return u"%1: %2"_s.arg(shortenedId(core::toText(id)), setAction(set));
+    const QString title = u"%1: %2"_s.arg(shortenedId(core::toText(id)), set.state.action);
+    const QString folder = std::cmp_equal(set.members.size(), set.state.size)
+                               ? commonFolderOf(set.members)
+                               : QString();
+    return terminalSafe(folder.isEmpty() ? title : u"%1 in %2"_s.arg(title, folder));
 }
 
 QString setStateText(const api::RequestSet &set)
@@ -166,14 +161,6 @@ QStringList memberLines(const std::vector<AccessRequest> &members)
     for (const AccessRequest &member : members)
         rows.push_back({member.shownName(), memberChangeText(member)});
     return alignedLines(rows);
-}
-
-QStringList hiddenMembersLines(const VisibleSet &set)
-{
-    const auto hidden = set.state.counts.total() - std::ssize(set.members);
-    if (hidden <= 0)
-        return {};
-    return {u"  and %1 more that you can't see"_s.arg(hidden)};
 }
 
 QStringList memberFailureLines(const VisibleSet &set)
@@ -202,7 +189,9 @@ void printSet(const VisibleSet &set)
     QStringList lines{u"Set "_s + setTitle(set)};
     for (const QString &line : alignedLines(rows))
         lines.append(u"  "_s + line);
-    lines << hiddenMembersLines(set) << setStateText(set.state);
+    if (const auto hidden = set.state.counts.total() - std::ssize(set.members); hidden > 0)
+        lines << u"  and %1 more that you can't see"_s.arg(hidden);
+    lines << setStateText(set.state);
     if (set.state.openUndoId)
         lines << openUndoText(*set.state.openUndoId);
     lines << memberFailureLines(set);

@@ -25,12 +25,9 @@ struct VisibleSet
 
 // All of the following functions return terminal-safe text.
 
-/// Returns a phrase such as `change 2 secrets in /shop/prod/`. The folder is only included if every
-/// member is visible and in that folder.
-[[nodiscard]] QString setAction(const VisibleSet &set);
-/// Returns a title such as `1f0c9a77: change 2 secrets in /shop/prod/`. The ID is normally the
-/// set's. If the caller might not be able to see the set's first request, a visible member's ID is
-/// used instead.
+/// Returns a title such as `1f0c9a77: change 2 secrets in /shop/prod/`. The folder is only included
+/// if every member is visible and in that folder. The ID is normally the set's. If the caller might
+/// not be able to see the set's first request, a visible member's ID is used instead.
 [[nodiscard]] QString setTitle(const VisibleSet &set);
 /// Returns the server's sentence about the whole set.
 [[nodiscard]] QString setStateText(const api::RequestSet &set);
@@ -38,9 +35,6 @@ struct VisibleSet
 /// Returns one aligned line per member, with its secret, what happens to its keys, and the results
 /// of the value checks.
 [[nodiscard]] QStringList memberLines(const std::vector<api::AccessRequest> &members);
-/// Returns a line that counts the members that the caller can't see, if there are any.
-[[nodiscard]] QStringList hiddenMembersLines(const VisibleSet &set);
-
 /// Describes the members that were rejected, need attention, have an unknown outcome or failed, in
 /// that order, so that the worst news ends up next to the prompt. Each text appears once.
 [[nodiscard]] QStringList memberFailureLines(const VisibleSet &set);

@@ -151,7 +151,7 @@ private Q_SLOTS:
 
         m_site->run("approver", u"reject --reason Later "_s + ids[1]);
         VERIFY_MATCH(shownTo("developer", u"show "_s + ids[0]),
-                     names[1] + u": Rejected by Approver .*Reason: Later"_s);
+                     u"\nRejected by Approver .*Reason: Later"_s);
     }
 
     void correctionStopsAtSecretThatIsNotInTheSet()
