@@ -53,7 +53,9 @@ Concern warningConcern(const DecisionFacts &facts, const Candidate &candidate, q
     static const QStringList ordinary{u"unseen_secret"_s, u"other_request_waits"_s};
     const AccessRequest &request = candidate.request;
     const QString &code = request.warnings.at(index);
-    const QString &level = request.warningLevels.at(index);
+    // The confirmation of a set already says that it's an undo.
+    const QString level =
+        request.set && code == "undoes_a_change"_L1 ? u"info"_s : request.warningLevels.at(index);
     const QString keys = doubtfulKeysText(request, code);
     Concern concern{.shown = {.kind = u"warning"_s,
                               .level = level,

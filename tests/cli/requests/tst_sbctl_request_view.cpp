@@ -412,7 +412,7 @@ policies: [{name: hours, workflow: hours, selector: {secret_ref_prefix: test/hou
             tried(approver, u"request approve %1 %2"_s.arg(
                                 read(), submit(u"patch file test/hours/a --remove OLD"_s)))
                 .error;
-        QVERIFY2(several.contains(duration) && several.contains("OLD (remove)"),
+        QVERIFY2(several.contains(duration) && several.contains("remove 1 key"),
                  several.constData());
         const QByteArray warning = tried(approver, u"request approve "_s + read()).error;
         QVERIFY2(warning.contains(QByteArray("Warning: " + duration)), warning.constData());

@@ -214,7 +214,7 @@ private Q_SLOTS:
         m_site->addSam(u"--scope secret_ref_prefix=/shop/prod/pay/"_s);
         const QStringList ids = m_site->changeTogether(m_teams);
         const QString inbox = shownTo("sam", u"inbox"_s);
-        VERIFY_MATCH(inbox, ids[1].first(8) + u": change 3 secrets \\["_s);
+        VERIFY_MATCH(inbox, ids[1].first(8) + u": change 3 secrets: .* and 1 more"_s);
         const QString shown = shownTo("sam", u"show "_s + ids[1]);
         VERIFY_MATCH(shown, u"and 1 more that you can't see"_s);
         VERIFY_MATCH(
@@ -246,7 +246,8 @@ private Q_SLOTS:
         QCOMPARE(m_site->states(ids), u"rejected rejected"_s);
         const SbctlRun watched = m_site->tryRun("developer", u"request watch "_s + ids[0]);
         QCOMPARE(watched.out, "rejected\n"_ba);
-        VERIFY_MATCH(watched.ending(), u"(?s)^1 .*Rejected: %1. Later"_s.arg(names[1]));
+        VERIFY_MATCH(watched.ending(), u"^1 .*Rejected by Approver.*Reason: Later"_s);
+        QCOMPARE(m_site->request(ids[1]).value(u"reject_reason"), u"Later"_s);
 
         const QStringList named = m_site->changeTogether(names);
         m_site->run("approver", u"reject --yes --reason no "_s + named.join(u' '));
@@ -343,7 +344,7 @@ private Q_SLOTS:
                 m_site->tryRun("developer", u"request watch "_s + ids[2] + options).ending(),
                 u"(?s)^1 .*2 of 3 secrets.*Failed: "_s + names[1]);
         VERIFY_MATCH(shownTo("developer", u"request list --limit 3"_s),
-                     uR"((?s)\[failed\].*2 of 3 secrets were written)"_s);
+                     uR"((?s)\[2 of 3 written\].*2 of 3 secrets were written)"_s);
     }
 };
 
