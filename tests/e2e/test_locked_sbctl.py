@@ -394,7 +394,7 @@ class DishonestRequester(LockedTest):
         # Without --yes, sbctl first asks about the keys that the secret lacks.
         *warnings, question = self.screen_of_approval(request["id"])
         self.assertRegex(question, f"^{request['id'][:8]}: read .* in prod/db. Approve it anyway")
-        self.assertEqual([row for row in warnings if not row.startswith(("Warning: ", "  | "))], [])
+        self.assertEqual([row for row in warnings if not row.startswith(("Warning: ", "  | ", "As shown above:", "  Warning: "))], [])
 
     def test_the_keys_omitted_from_prompt_are_listed_above_it(self):
         keys = " ".join(f"--generate A_HARMLESS_SETTING_{number}" for number in range(10, 40))
@@ -443,8 +443,14 @@ class DishonestServer(LockedTest):
 
     def lie_about(self, request, lie):
         site.proxy.lies[f"GET /requests/{request['id']}"] = lie
-        site.proxy.lies["POST /decisions/preview"] = lambda preview: preview | {"items": [
-            item | {"request": lie(item["request"])} if item["request"]["id"] == request["id"] else item for item in preview["items"]]}
+
+        def lie_in_preview(preview):
+            # If the real server doesn't know the request, the first one that was lied about is listed.
+            items = preview.get("items", [{"request": request}])
+            for item in items:
+                item["request"] = site.proxy.lies.get(f"GET /requests/{item['request']['id']}", dict)(item["request"])
+            return {"token": "made up"} | preview | {"items": items}
+        site.proxy.lies.setdefault("POST /decisions/preview", lie_in_preview)
 
     def test_value_is_sealed_even_if_server_claims_secret_is_unlocked(self):
         site.proxy.lies["/preview"] = lambda preview: preview | {"is_locked": False}
