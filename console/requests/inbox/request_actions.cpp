@@ -303,7 +303,8 @@ void RequestActions::refresh()
 
 bool RequestActions::isInDetail(const QUuid &id)
 {
-    return m_detail.isVisibleTo(&m_page) && m_detail.shownId() == id;
+    // A set doesn't count, because the page moves on from it once the list has reloaded.
+    return m_detail.isVisibleTo(&m_page) && m_detail.shownId() == id && !m_detail.isSet();
 }
 
 void RequestActions::copyLink(const api::AccessRequest &request)

@@ -274,11 +274,11 @@ private Q_SLOTS:
         const QStringList refs = shop.addSecrets(u"shop/prod/db-"_s, 50);
         shop.submit(u"shop/prod/oldest"_s, u"k8Qz3mVw"_s);
         shop.submitSet(refs);
-        shop.submitSet(refs, {{30, u"changeme"_s}});
+        shop.comment(shop.submitSet(refs)[30], u"carla"_s, u"Not this one"_s);
         InboxPage *inbox = inboxOf(fixture, u"developer"_s);
         QCOMPARE(inbox->panel().filter().table().rowCount(), 3);
         QVERIFY(test::rowsIn(inbox).back().contains(u"shop/prod/oldest"_s));
-        // The member with the problem is in view, although all of them have a warning.
+        // The member with the comment is in view, although all of them have a warning.
         expectText(ConsoleFixture::child<QWidget>(inbox, u"setMembers"_s), refs[30]);
         expectText(inbox, u"All 50 secrets: "_s);
         test::savePicture(inbox, u"set-of-50"_s);
