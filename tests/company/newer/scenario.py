@@ -79,8 +79,9 @@ class Scenario:
         for member in members:
             member.members, member.person, member.not_before = members, members[0].person, members[0].not_before
             member.tags.add("set")
-        self.submit(members[0], set_size=2)
-        self.submit(members[1], set_id=members[0].id)
+        submitted = self.server.ask(members[0].person, "POST /request-sets", {"type": "patch", "requests": list(map(self.body_of, members))})
+        for member, request in zip(members, submitted, strict=True):
+            member.id, self.changes[member.label] = request["id"], member
         self.settle(members[1], "submission")
 
     def correct(self, label, corrected, *keys):
@@ -109,13 +110,20 @@ class Scenario:
         self.settle(new, "submission")
 
     def vote(self, label, manner):
-        """The approver was `shown` the warnings, or votes `blind`, without seen_warnings."""
+        """The approver was `shown` the warnings, or votes `blind`."""
         change = require(self.changes.get(label))
         require(change.status == "pending" and change.missing_votes)
         person = ("ann", "ben")[change.votes]
         warnings = {member: self.server.ask(person, f"GET /requests/{member.id}")["warnings"] for member in change.members}
         self.judge.check_warnings(change, warnings[change])
-        self.server.ask(person, f"POST /requests/{change.id}/approve", {"seen_warnings": warnings[change]} if manner == "shown" else {})
+        # Each vote uses /decisions in one type of store, and the single request's route in the other. Shrinking doesn't change which.
+        if ord(label[-1]) % 2 == (self.scene.type == "vault"):
+            self.server.ask(person, f"POST /requests/{change.id}/approve", {"seen_warnings": warnings[change]} if manner == "shown" else {})
+        else:
+            decision = {"action": "approve", "request_ids": [change.id]}
+            if manner == "shown":
+                decision["seen"] = self.server.ask(person, "POST /decisions/preview", decision | {"include": "none"})["token"]
+            self.server.ask(person, "POST /decisions", decision)
         change.votes += 1
         is_deciding = not any(member.missing_votes for member in change.members)
         if manner == "shown" and not change.missing_votes:
@@ -265,11 +273,13 @@ class Scenario:
         change.members = [change]
         return change
 
-    def submit(self, change, kept=(), **more):
+    def body_of(self, change, kept=()):
         values = {key: {"keep": True} if key in kept else value or {"remove": True} for key, value in change.values.items()}
-        body = {"target_provider_type": self.scene.type, "cluster_name": STORE, "target_secret_ref": change.secret.ref,
+        return {"target_provider_type": self.scene.type, "cluster_name": STORE, "target_secret_ref": change.secret.ref,
                 "justification": change.label, "key_values": values, **({"not_before": change.not_before} if change.not_before else {})}
-        change.id = self.server.ask(change.person, "POST /requests", body | more)["id"]
+
+    def submit(self, change, kept=(), **more):
+        change.id = self.server.ask(change.person, "POST /requests", self.body_of(change, kept) | more)["id"]
         self.changes[change.label] = change
 
     def settle(self, change, moment):

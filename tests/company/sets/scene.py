@@ -11,9 +11,12 @@ from harness import BIN, PASSWORD, Database, ProgramError, Server, call, free_po
 from server import SETTINGS
 from sets.gate import Gate
 
-PEOPLE = {"admin": "admin", "paul": "developer", "ann": "approver", "ben": "approver", "cleo": "approver", "olga": "developer"}
+PEOPLE = {"admin": "admin", "paul": "developer", "ann": "approver", "ben": "approver", "cleo": "approver", "dave": "approver",
+          "olga": "developer"}
 # The number of approvals that the secrets in each folder need.
 FOLDERS = {"free": 0, "one": 1, "two": 2}
+# Requests are only similar within an environment. This subfolder of each folder belongs to one.
+ENVIRONMENT = "dev"
 
 
 class Scene(contextlib.ExitStack):
@@ -43,14 +46,25 @@ class Scene(contextlib.ExitStack):
         settings = SETTINGS | {"SB_WORKER_REQUESTS_EXPIRED_INTERVAL": "1s", "SB_WORKER_DISCOVER_INTERVAL": "1h"}
         self.servers[name].serve(self.database.url(), settings).wait_until_ready()
 
+    def stop_servers(self):
+        """Returns once their database sessions have ended, and so have reported all their deadlocks."""
+        for server in self.servers.values():
+            server.kill()
+        wait_for(lambda: not self.gate.sessions("backend_type = 'client backend' AND application_name <> 'psql'"), "the servers' sessions have ended")
+
     def start_agent(self, name):
         for folder in FOLDERS:
-            os.makedirs(f"{self.folder}/store/{folder}", exist_ok=True)
+            os.makedirs(f"{self.folder}/store/{folder}/{ENVIRONMENT}", exist_ok=True)
         agent = self.ask("admin", "POST /agents", {"name": name, "scope": {"provider_type": "file"}})
         self.callback(kill, start([f"{BIN}/sb-agent"], {
             "SB_CP_ENDPOINT": self.servers[name].url, "SB_INSECURE_TRANSPORT": "true", "SB_LOCAL_ADDR": "127.0.0.1:0", "SB_AGENT_ID": agent["id"],
             "SB_AGENT_SECRET": agent["agent_secret"], "SB_CLUSTER_NAME": "prod", "SB_FILE_ROOT": f"{self.folder}/store",
             "SB_CLAIM_INTERVAL": "100ms", "SB_REPORT_KEY_NAMES": "false"}, f"{self.folder}/agent-{name}.log"))
+
+    def discover(self):
+        payload = {"target_provider_type": "file", "cluster_name": "prod"}
+        job = self.ask("admin", "POST /jobs", {"job_type": "discover", "payload": payload})
+        wait_for(lambda: self.ask("admin", f"GET /jobs/{job['id']}")["status"] == "succeeded", "an agent has listed the store")
 
     def log_in(self, person):
         login = self.ask(None, "POST /auth/login", {"email": f"{person}@example.org", "password": PASSWORD})
@@ -65,6 +79,10 @@ class Scene(contextlib.ExitStack):
             workflow = self.ask("admin", "POST /workflows", rule)
             self.ask("admin", "POST /policies",
                      {"name": folder, "selector": {"secret_ref_prefix": f"{folder}/"}, "priority": 500, "workflow_id": workflow["id"]})
+        project = self.ask("admin", "POST /projects", {"name": "shop"})
+        environment = self.ask("admin", "POST /environments", {"project_id": project["id"], "name": ENVIRONMENT, "type": ENVIRONMENT})
+        self.ask("admin", f"PUT /environments/{environment['id']}/targets",
+                 {"targets": [{"provider_type": "file", "secret_ref_prefix": f"{folder}/{ENVIRONMENT}/"} for folder in FOLDERS]})
 
     def grant(self, person, role):
         self.ask("admin", "POST /user-roles", {"user_id": self.ids[person], "role_id": self.ids[role]})
@@ -73,11 +91,11 @@ class Scene(contextlib.ExitStack):
         for grant in self.ask("admin", f"GET /users/{self.ids[person]}/roles"):
             self.ask("admin", f"DELETE /user-roles/{grant['id']}")
 
-    def attempt(self, person, route, body=None, server="east"):
+    def attempt(self, person, route, body=None, server="east", key=None):
         """Returns the status and the JSON of the response. The status is 0 if the server didn't respond."""
         method, path = route.split(" ")
-        status, text = call(method, f"{self.servers[server].url}/api/v1{path}", body,
-                            {"Authorization": f"Bearer {self.tokens[person]}"} if person else {})
+        headers = ({"Authorization": f"Bearer {self.tokens[person]}"} if person else {}) | ({"Idempotency-Key": key} if key else {})
+        status, text = call(method, f"{self.servers[server].url}/api/v1{path}", body, headers)
         if status >= 500:
             raise ProgramError(f"{route} failed with {status}: {text.decode()}")
         return status, json.loads(text) if status and text else None
