@@ -169,9 +169,11 @@ def approve(company: Company, total: int) -> Round:
 
 
 def approve_in_fifties(company: Company, total: int, as_sets: bool = False) -> Round:
-    """Counts a series of 50 votes on one connection as one call, which is how a client sends them after a single confirmation."""
+    """Counts a preview of 50 similar requests and their approval as one call."""
     send_all(company.port, company.approvals(company.submit(SECRETS)))
-    ids: list[str] = []
+    # Requests for production are never similar.
+    psql(company.database, "UPDATE environments SET type = 'dev'")
+    groups = []
     for series in range(total):
         secrets = [f"shop/{(series * SET_SIZE + member) % SECRETS}" for member in range(SET_SIZE)]
         if as_sets:
@@ -179,17 +181,19 @@ def approve_in_fifties(company: Company, total: int, as_sets: bool = False) -> R
             members = send(company.port, post("/api/v1/request-sets", company.developer, whole))
         else:
             members = send_all(company.port, (company.patch(secret, f"-{series}") for secret in secrets))
-        ids += [member["id"] for member in members]
+        groups.append([member["id"] for member in members])
     company.analyze()
-    votes = company.approvals(ids)
+    left = iter(groups)
 
-    def approver(calls: list[bytes]) -> Caller:
-        for number, call in enumerate(calls, 1):
-            status = json.loads((yield call))["status"]
-            if (status == "approved") != (not as_sets or number % SET_SIZE == 0):
-                raise SystemExit(f"Vote {number} left its request {status}.")
+    def approver(count: int) -> Caller:
+        for ids in itertools.islice(left, count):
+            decision = {"action": "approve", "request_ids": ids}
+            preview = json.loads((yield encode("POST", "/api/v1/decisions/preview", company.approver, decision)))
+            decided = json.loads((yield post("/api/v1/decisions", company.approver, decision | {"seen": preview["token"]})))
+            if (statuses := [request["status"] for request in decided]) != ["approved"] * SET_SIZE:
+                raise SystemExit(f"The decision left its requests {statuses}.")
 
-    return lambda count: [approver(list(itertools.islice(votes, count * SET_SIZE)))]
+    return lambda count: [approver(count)]
 
 
 def approve_sets(company: Company, total: int) -> Round:
@@ -421,7 +425,7 @@ CASES: list[Case[Any]] = [
     Case("read", "a pending patch by ID", 0.9, 1500, small, read),
     Case("submit", "submit a patch with 3 values", 0.9, 500, small, submit),
     Case("approve", "approve a patch", 0.9, 400, small, approve),
-    Case("set", f"approve a set of {SET_SIZE} (baseline: {SET_SIZE} single requests)", 0.5, 3, small, approve_sets, approve_in_fifties),
+    Case("set", f"preview and approve a set of {SET_SIZE} (baseline: {SET_SIZE} similar requests)", 0.5, 3, small, approve_sets, approve_in_fifties),
     Case("list", "list of 50 requests", 0.9, 700, small, list_requests),
     Case("summaries", "list of 50 requests with summaries", 0.9, 200, small, list_with_summaries),
     Case("claim", "claim and complete a job", 0.9, 400, small, claim_and_complete),

@@ -7,7 +7,7 @@ Both servers get the same data through the API, and the calls of our clients ove
 turns, so a busy machine affects both. A round has a fixed number of calls, so both databases grow alike.
 
     read, submit, approve   read a pending change, submit one with 3 values, or give the approval that completes it
-    set                     approve all 50 members of a set. Its baseline is the same server with 50 single requests
+    set                     preview and approve a set of 50. Its baseline is the same server with 50 similar requests
     list, summaries         list 50 pending changes, without and with summaries
     claim                   an agent claims a job and completes it, without fetching the values
     crowd                   `read`, while another secret has 8,000 open changes. Its baseline is the same server without them
