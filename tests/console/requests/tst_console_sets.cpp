@@ -385,10 +385,12 @@ private Q_SLOTS:
         press(inbox, u"reveal"_s);
         auto *values = fixture.dialog<console::RevealDialog>();
         expectText(values, u"“Reveal again” until your access ends"_s);
+        test::savePicture(values, u"timed-reveal"_s);
         values->reject();
         press(inbox, u"endAccess"_s);
         confirm(fixture.dialog<console::ConfirmDialog>(), {});
         expectText(inbox, u"Access has ended"_s);
+        test::savePicture(inbox, u"access-ended"_s);
         QVERIFY(!test::offers(inbox, u"reveal"_s));
     }
 

@@ -282,6 +282,7 @@ private Q_SLOTS:
         earlier.mayCorrect = true;
         dialog->startWith(earlier);
         expectText(dialog, u"Any links you have sent will stop working"_s);
+        test::savePicture(dialog, u"correction-with-link"_s);
     }
 };
 
