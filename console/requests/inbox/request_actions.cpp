@@ -407,10 +407,12 @@ RequestActions::Run RequestActions::deciding(DecisionAction action, bool addsSim
     };
 }
 
-void RequestActions::showDecided(DecisionAction action,
-                                 const std::vector<api::AccessRequest> &requests)
+void RequestActions::showDecided(DecisionAction action, std::vector<api::AccessRequest> requests)
 {
     const QUuid shown = m_detail.shownId();
+    // The last request stands for a set. A notice about the shown one would be omitted, although
+    // the page is about to move on.
+    std::ranges::stable_partition(requests, [&](const auto &each) { return each.id == shown; });
     const api::AccessRequest &first = requests.front();
     const bool isSingle = requests.size() == 1 && !first.set && !m_detail.isBatch();
     if (isSingle && first.id == shown)

@@ -82,7 +82,7 @@ private:
 
     /// Returns an action that opens the decision dialog for what the detail pane shows.
     [[nodiscard]] Run deciding(api::DecisionAction action, bool addsSimilar = false);
-    void showDecided(api::DecisionAction action, const std::vector<api::AccessRequest> &requests);
+    void showDecided(api::DecisionAction action, std::vector<api::AccessRequest> requests);
     void comment(const api::AccessRequest &request);
     void endAccess(const api::AccessRequest &request);
     void confirmRemoval(const api::AccessRequest &request);

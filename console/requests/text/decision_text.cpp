@@ -24,6 +24,13 @@ template <typename IsSo> int howMany(const std::vector<AccessRequest> &requests,
     return static_cast<int>(std::count_if(requests.begin(), requests.end(), isSo));
 }
 
+/// True if one more approval is enough, so that an agent starts at once.
+bool isLastApproval(const AccessRequest &request)
+{
+    return request.approveCount + 1 >= request.requiredApprovals &&
+           api::needsCaller(request.quorum);
+}
+
 QString requestCountText(std::size_t count)
 {
     return counted(static_cast<int>(count), tr("request"), tr("requests"));
@@ -82,12 +89,6 @@ QString progressOf(const AccessRequest &request)
     // so that it isn't mistaken for the agent's confirmation.
     const auto kept = lock::findKeptOrder(request.id);
     return !kept || *kept ? tr("Reported by the server: %1").arg(unverified) : unverified;
-}
-
-bool isLastApproval(const AccessRequest &request)
-{
-    return request.approveCount + 1 >= request.requiredApprovals &&
-           api::needsCaller(request.quorum);
 }
 
 QString approvalEffect(const AccessRequest &request)

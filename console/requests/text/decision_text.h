@@ -9,8 +9,6 @@ namespace sb::console {
 /// Returns the server's description of the request's progress, or just the request's status if the
 /// server sent no description.
 [[nodiscard]] QString progressOf(const api::AccessRequest &request);
-/// True if one more approval is enough, so that an agent starts at once.
-[[nodiscard]] bool isLastApproval(const api::AccessRequest &request);
 /// Describes what one more approval of the pending request would do.
 [[nodiscard]] QString approvalEffect(const api::AccessRequest &request);
 /// Like approvalEffect(), for similar requests.

@@ -106,7 +106,8 @@ private Q_SLOTS:
             QVERIFY(test::cardIn(view).endsWith(u"\nOLD, removed\nDB_USER, replaced"_s));
             QVERIFY(ConsoleFixture::child<console::Banner>(view, u"warnings"_s)
                         ->text()
-                        .contains(u"Check the spelling"_s));
+                        .contains(view == dialog ? u"has no key “DB_PASWORD”"_s
+                                                 : u"Check the spelling"_s));
         }
     }
 

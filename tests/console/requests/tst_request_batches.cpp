@@ -158,6 +158,7 @@ private Q_SLOTS:
         fixture.signIn(u"approver"_s);
         auto *inbox = fixture.page<console::InboxPage>(u"inbox"_s);
         const console::TableModel &all = inbox->panel().filter().table();
+        QTRY_COMPARE(all.rowCount(), 13);
         inbox->open(ids[3]);
         test::settle(fixture.session());
         pressShiftWith(Qt::Key_A, inbox);
