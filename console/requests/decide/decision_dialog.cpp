@@ -279,9 +279,10 @@ void DecisionDialog::takePreview(api::DecisionPreview preview)
     if (std::ranges::none_of(preview.items, &DecisionItem::isDecidable))
         return showClosed();
     if (before == State::Refused)
-        showNews(tr("Nothing was saved. %1 Review it, then confirm again.").arg(preview.newsText));
+        showChange(
+            tr("Nothing was saved. %1 Review it, then confirm again.").arg(preview.newsText));
     else if (hasOtherToken && !preview.newsText.isEmpty())
-        showNews(preview.newsText);
+        showChange(preview.newsText);
     else if (isFirst)
         makeRoom();
     if (preview.isRefreshing)
@@ -354,7 +355,7 @@ void DecisionDialog::showEffect()
     sendButton().setAccessibleDescription(m_effect->text());
 }
 
-void DecisionDialog::showNews(const QString &text)
+void DecisionDialog::showChange(const QString &text)
 {
     problemNote().showMessage(Tone::Warning, oneLine(text).simplified());
     // Keep the focus off the button, so that a later Enter doesn't confirm either.
@@ -362,7 +363,7 @@ void DecisionDialog::showNews(const QString &text)
         m_text->setFocus();
     pause();
     makeRoom();
-    bringIntoView(m_view->news() ? *m_view->news() : *m_effect);
+    bringIntoView(m_view->newConcern() ? *m_view->newConcern() : *m_effect);
 }
 
 void DecisionDialog::showClosed()

@@ -53,7 +53,7 @@ private:
     void showPreview(const api::DecisionPreview &preview);
     /// Updates the heading, the effect and the buttons, which depend on the selection.
     void showEffect();
-    void showNews(const QString &text);
+    void showChange(const QString &text);
     /// Explains why none of the requests can be decided, and leaves only “Close”.
     void showClosed();
     void takeResponse(const client::ApiResult<client::Page<api::AccessRequest>> &response);

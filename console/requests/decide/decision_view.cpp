@@ -289,7 +289,7 @@ void DecisionView::showConcerns()
         return toneOfConcern(left) == toneOfConcern(right) && left.isNew == right.isNew &&
                isCommentConcern(left) == isCommentConcern(right);
     };
-    m_news = nullptr;
+    m_newConcern = nullptr;
     std::size_t used = 0;
     for (const auto &group : m_preview.concerns | std::views::chunk_by(shareBanner)) {
         if (used == m_banners.size())
@@ -302,8 +302,8 @@ void DecisionView::showConcerns()
         banner->setObjectName(isCommentConcern(group.front()) ? u"colleagueComment"_s
                                                               : u"warnings"_s);
         banner->showMessage(toneOfConcern(group.front()), text);
-        if (group.front().isNew && !m_news)
-            m_news = banner;
+        if (group.front().isNew && !m_newConcern)
+            m_newConcern = banner;
     }
     for (Banner *unused : m_banners | std::views::drop(used)) {
         unused->setObjectName(QString());

@@ -31,7 +31,7 @@ public:
     [[nodiscard]] bool isSingle() const { return m_preview.items.size() == 1 && m_lines.isEmpty(); }
 
     /// Returns the first banner with a new concern, or null.
-    [[nodiscard]] QWidget *news() const { return m_news; }
+    [[nodiscard]] QWidget *newConcern() const { return m_newConcern; }
 
     /// Returns the IDs of the requests that the decision would cover.
     [[nodiscard]] QStringList selectedIds() const;
@@ -55,7 +55,7 @@ private:
     /// Contains `m_banners` and `m_details`.
     LimitedArea *m_pane;
     std::vector<Banner *> m_banners;
-    Banner *m_news = nullptr;
+    Banner *m_newConcern = nullptr;
     Card *m_details = new Card(this);
     Card *m_keys = new Card(this);
     QFrame *m_list = new QFrame(this);
