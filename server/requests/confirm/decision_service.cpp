@@ -12,6 +12,7 @@
 #include "server/requests/request_permissions.h"
 #include "server/requests/request_visibility.h"
 #include "server/requests/sets/set_repository.h"
+#include "shared/api/unknown_name.h"
 #include "shared/core/clock.h"
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
@@ -62,8 +63,19 @@ Result<std::optional<domain::SeenToken>> tokenFrom(const QString &text)
     return std::optional(std::move(*token));
 }
 
+template <typename Enum>
+Result<void> checkKnown(const api::OpenEnum<Enum> &value, const QString &member)
+{
+    if (value.isKnown())
+        return {};
+    return failure(ErrorCode::InvalidValue, api::unknownName<Enum>(u"value", value.text()),
+                   u'/' + member);
+}
+
 Result<void> checkInput(const api::DecisionInput &input)
 {
+    if (auto known = checkKnown(input.action, u"action"_s); !known)
+        return known;
     const bool isApproval =
         input.action == DecisionAction::Approve || input.action == DecisionAction::Emergency;
     if ((!input.signature.isEmpty() || input.deletesSecret.value_or(false)) &&
@@ -230,6 +242,11 @@ Result<api::DecisionPreview> DecisionService::preview(const domain::CallContext 
     const auto seen = tokenFrom(input.seen);
     if (!seen)
         return failure(seen);
+    for (const auto &known :
+         {checkKnown(input.action, u"action"_s), checkKnown(input.include, u"include"_s)}) {
+        if (!known)
+            return failure(known);
+    }
     const DecisionAction action = input.action;
     const api::Inclusion inclusion = input.include;
     const auto read = [&](Transaction &tx) -> Result<DecisionFacts> {
