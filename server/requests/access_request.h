@@ -26,6 +26,8 @@ struct AccessRequest : api::AccessRequest
     /// True if the caller needs the secret's key names to decide the request, and an agent may be
     /// able to list them.
     bool mayAskForKeys = false;
+    /// For an open change: when the last of the newer values in its warnings appeared.
+    core::Timestamp newerValuesUntil = {};
     /// For a correction that is being submitted: the keys whose values it keeps.
     QStringList keptKeys = {};
 

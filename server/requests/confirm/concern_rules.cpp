@@ -6,7 +6,6 @@
 #include "shared/api/provider_types.h"
 #include "shared/api/store_rules.h"
 #include "shared/core/person_text.h"
-#include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
 
 #include <algorithm>
@@ -69,8 +68,8 @@ Concern warningConcern(const DecisionFacts &facts, const Candidate &candidate, q
     concern.fact = code + u' ' + concern.shown.text;
     concern.shown.stopsScripts = isMistake && isDecisive(facts, candidate);
     if (isAboutOverwrite(code)) {
-        // A second hotfix has the same text as the first.
-        concern.fact += core::toText(request.otherRequestId.value_or(QUuid()));
+        // A second newer value has the same text as the first.
+        concern.fact += QString::number(request.newerValuesUntil.micros);
         concern.shown.scriptAdvice =
             u"To overwrite a newer value, approve it at a terminal, in the "
             u"browser or in the console. With --yes, the request fails "
@@ -141,38 +140,37 @@ QString introductionOf(const Remark &remark, const QUuid &callerId)
                : u"%1 commented on %2:"_s.arg(author, earlier);
 }
 
-Concern remarkConcern(const DecisionFacts &facts, const Remark &remark)
+Concern remarkConcern(const DecisionFacts &facts, const Remark &remark, const QUuid &requestId)
 {
-    Concern concern{.shown = {.kind = u"comment"_s, .level = u"info"_s},
-                    .requestId = remark.requestId,
+    Concern concern{.shown = {.kind = u"comment"_s,
+                              .level = u"info"_s,
+                              .text = introductionOf(remark, facts.callerId),
+                              .quote = remark.text},
+                    .requestId = requestId,
                     .at = remark.at};
-    const bool isOwn = remark.authorId == facts.callerId && !remark.isRejection;
-    const bool isObjection =
-        remark.isRejection || (!isOwn && remark.authorId != facts.first().requesterId);
-    if (!isOwn) {
-        concern.weight = isObjection ? Weight::Objection : Weight::RequesterComment;
-        concern.fact = core::toText(remark.id);
-        concern.shown.level = remark.isRejection ? u"danger"_s : u"warning"_s;
-        concern.shown.stopsScripts = isObjection;
-    }
-    if (remark.text) {
-        concern.shown.text = introductionOf(remark, facts.callerId);
-        concern.shown.quote = *remark.text;
-    } else {
-        concern.shown.text =
-            u"There are too many comments to show here. Open each request to read the rest."_s;
-    }
+    if (remark.authorId == facts.callerId && !remark.isRejection)
+        return concern;
+    const bool isObjection = remark.isRejection || remark.authorId != facts.first().requesterId;
+    concern.weight = isObjection ? Weight::Objection : Weight::RequesterComment;
+    concern.remarkId = remark.id;
+    concern.shown.level = remark.isRejection ? u"danger"_s : u"warning"_s;
+    concern.shown.stopsScripts = isObjection;
     return concern;
 }
 
-/// A rejected set gives each of its members a generic reason, and only one of them has the vote.
-bool isRepeatedByVote(const DecisionFacts &facts, const Remark &remark)
+/// The tally is what the caller must have seen, because which remarks fit depends on the other
+/// requests in the preview.
+Concern tallyConcern(const RemarkTally &tally)
 {
-    return remark.isRejection && remark.authorId.isNull() &&
-           std::ranges::any_of(facts.remarks, [&](const Remark &other) {
-               return other.isRejection && !other.authorId.isNull() && other.at == remark.at &&
-                      other.requestId == remark.requestId;
-           });
+    return {.shown = {.kind = u"comment"_s,
+                      .level = u"danger"_s,
+                      .text = u"There are too many comments to show here. Read the rest on each "
+                              u"request's page."_s,
+                      .stopsScripts = true},
+            .requestId = tally.requestId,
+            .weight = Weight::Objection,
+            .fact = tally.digest,
+            .isRedundant = !tally.hasHidden};
 }
 
 } // namespace
@@ -191,10 +189,11 @@ std::vector<Concern> concernsOf(const DecisionFacts &facts)
         for (qsizetype index = 0; index < candidate.request.warnings.size(); ++index)
             concerns.push_back(warningConcern(facts, candidate, index));
     }
-    for (const Remark &remark : facts.remarks) {
-        if (!isRepeatedByVote(facts, remark))
-            concerns.push_back(remarkConcern(facts, remark));
+    for (const Remark &remark : facts.remarks.shown) {
+        for (const QUuid &requestId : remark.requestIds)
+            concerns.push_back(remarkConcern(facts, remark, requestId));
     }
+    concerns.append_range(facts.remarks.tallies | std::views::transform(tallyConcern));
     return concerns;
 }
 

@@ -26,6 +26,8 @@ struct Concern
     /// What the caller must have seen. It never contains a value. Empty if the concern can appear
     /// without stopping a decision.
     QString fact = {};
+    /// For a remark by someone else. It only serves to mark the remark as new.
+    std::optional<QUuid> remarkId = {};
     /// Only for comments.
     core::Timestamp at = {};
     /// Another concern already says the same.

@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The fact that a request was listed at all.
+/// The fact that a request or a remark was listed at all.
 const QString listedFact = u"listed"_s;
 
 QString stateFactOf(const DecisionFacts &facts, const AccessRequest &request)
@@ -43,7 +43,9 @@ QString newsText(const DecisionFacts &facts, const std::vector<Concern> &concern
     }
     QString text;
     for (const Candidate &one : facts.candidates) {
-        if (facts.endsRequests() || (!one.isNamed && !facts.concerns(one)))
+        // A preview doesn't list a corrected member, so no token has it. Its own error says more.
+        if (facts.endsRequests() || one.request.correctedById ||
+            (!one.isNamed && !facts.concerns(one)))
             continue;
         if (!seen.has(one.request.id, listedFact))
             return one.request.correctsId ? u"The requester has corrected a request."_s
@@ -59,10 +61,12 @@ QString newsText(const DecisionFacts &facts, const std::vector<Concern> &concern
 struct SharedConcern : Concern
 {
     QList<QUuid> requestIds = {};
+    /// Several requests can be decided, and they all have it.
+    bool isCommon = false;
 };
 
 /// Merges the concerns that read the same, and sorts them for display.
-std::vector<SharedConcern> merged(const std::vector<Concern> &concerns,
+std::vector<SharedConcern> merged(const DecisionFacts &facts, const std::vector<Concern> &concerns,
                                   const std::optional<SeenToken> &seen)
 {
     std::vector<SharedConcern> shared;
@@ -83,10 +87,16 @@ std::vector<SharedConcern> merged(const std::vector<Concern> &concerns,
         // A comment that is repeated belongs where it was last made, which may be after an answer.
         one.at = std::max(one.at, concern.at);
         one.shown.stopsScripts |= concern.shown.stopsScripts;
-        one.shown.isNew |= seen && isUnseen(concern, *seen);
+        one.shown.isNew |= seen && (concern.remarkId ? !seen->has(*concern.remarkId, listedFact)
+                                                     : isUnseen(concern, *seen));
         if (concern.shown.kind == "comment"_L1)
             ofComments = std::max(ofComments, concern.weight);
     }
+    for (SharedConcern &one : shared)
+        one.isCommon = facts.decidableCount() > 1 &&
+                       std::ranges::all_of(facts.decidable(), [&](const Candidate &candidate) {
+                           return one.requestIds.contains(candidate.request.id);
+                       });
     std::ranges::stable_sort(shared, {}, [&](const SharedConcern &one) {
         const Weight weight = one.shown.kind == "comment"_L1 ? ofComments : one.weight;
         return std::pair(-std::to_underlying(weight), one.at);
@@ -94,23 +104,14 @@ std::vector<SharedConcern> merged(const std::vector<Concern> &concerns,
     return shared;
 }
 
-/// Returns the weight of the worst concern that sets the candidate apart from the others. One that
+/// Returns the weight of the worst concern that sets the request apart from the others. One that
 /// they all share is covered by the confirmation itself.
-Weight ownWeightOf(const DecisionFacts &facts, const Candidate &candidate,
-                   const std::vector<SharedConcern> &concerns)
+Weight ownWeightOf(const QUuid &requestId, const std::vector<SharedConcern> &concerns)
 {
     Weight weight = Weight::Note;
     for (const SharedConcern &concern : concerns) {
-        const auto has = [&](const Candidate &one) {
-            return concern.requestIds.contains(one.request.id);
-        };
-        // Someone who can't decide any of them, such as the requester, still sees the worst first.
-        const bool isShared =
-            facts.decidableCount() == 0
-                ? std::ranges::all_of(facts.candidates, has)
-                : facts.decidableCount() > 1 && std::ranges::all_of(facts.decidable(), has);
-        if (concern.weight > weight && has(candidate) && !isShared)
-            weight = concern.weight;
+        if (!concern.isCommon && concern.requestIds.contains(requestId))
+            weight = std::max(weight, concern.weight);
     }
     return weight;
 }
@@ -133,7 +134,7 @@ std::vector<api::DecisionItem> itemsOf(const DecisionFacts &facts,
     std::multimap<std::pair<int, bool>, api::DecisionItem> sorted;
     for (const Candidate &candidate : facts.candidates) {
         const AccessRequest &request = candidate.request;
-        const Weight weight = ownWeightOf(facts, candidate, shared);
+        const Weight weight = ownWeightOf(request.id, shared);
         const bool isNewcomer = seen && !seen->has(request.id, listedFact);
         const auto isOwnNews = [&](const Concern &concern) {
             return concern.requestId == request.id && isUnseen(concern, *seen);
@@ -158,7 +159,7 @@ api::DecisionPreview previewOf(const DecisionFacts &facts, const std::optional<S
                                core::Timestamp now)
 {
     const std::vector<Concern> concerns = concernsOf(facts);
-    std::vector<SharedConcern> shared = merged(concerns, seen);
+    std::vector<SharedConcern> shared = merged(facts, concerns, seen);
     api::DecisionPreview preview{.newsText = seen ? newsText(facts, concerns, *seen) : QString(),
                                  .isAllOrNone = facts.isAllOrNone(),
                                  .items = itemsOf(facts, concerns, shared, seen)};
@@ -174,6 +175,8 @@ api::DecisionPreview previewOf(const DecisionFacts &facts, const std::optional<S
     for (const Concern &concern : concerns) {
         if (!concern.fact.isEmpty())
             token.add(concern.requestId, concern.fact);
+        if (concern.remarkId)
+            token.add(*concern.remarkId, listedFact);
     }
     preview.token = token.toText();
     for (SharedConcern &concern : shared) {

@@ -22,17 +22,32 @@ struct Remark
 
     /// The comment's ID, or that of the rejected request.
     QUuid id = {};
-    /// The request that is being decided.
-    QUuid requestId = {};
+    /// The requests being decided that it concerns.
+    QList<QUuid> requestIds = {};
     Source source = Source::Own;
     bool isRejection = false;
     /// Null for a rejection without a vote.
     QUuid authorId = {};
     QString authorName = {};
     QString authorEmail = {};
-    /// Unset if there are too many remarks to show this one.
-    std::optional<QString> text = {};
+    QString text = {};
     core::Timestamp at = {};
+};
+
+/// Sums up what others have said about one request, including what isn't shown.
+struct RemarkTally
+{
+    QUuid requestId = {};
+    /// Changes with every new remark.
+    QString digest = {};
+    bool hasHidden = false;
+};
+
+struct Remarks
+{
+    /// Oldest first.
+    std::vector<Remark> shown = {};
+    std::vector<RemarkTally> tallies = {};
 };
 
 struct Candidate
@@ -53,8 +68,7 @@ struct DecisionFacts
     QString projectName = {};
     /// Oldest first, and never empty.
     std::vector<Candidate> candidates = {};
-    /// Oldest first.
-    std::vector<Remark> remarks = {};
+    Remarks remarks = {};
     /// How many requests would be similar if they were routine.
     int unusualCount = 0;
 

@@ -45,12 +45,6 @@ const AccessRequest &leadOf(const DecisionFacts &facts)
     return facts.decidable().front().request;
 }
 
-QString startOfWrites(const DecisionFacts &facts, core::Timestamp now)
-{
-    const auto time = api::waitsUntil(leadOf(facts), now);
-    return time ? QString(u", starting on "_s + timePlaceholder(*time)) : QString();
-}
-
 QString approvalEffectOf(const DecisionFacts &facts, core::Timestamp now)
 {
     const int count = facts.decidableCount();
@@ -61,7 +55,7 @@ QString approvalEffectOf(const DecisionFacts &facts, core::Timestamp now)
         return u"Your role has enough approvals, so your vote won't count toward these requests."_s;
     if (releasesSet(facts))
         return u"If you approve, the set's %1 secrets will be written one by one%2."_s.arg(
-            QString::number(facts.set().value().size), startOfWrites(facts, now));
+            QString::number(facts.set().value().size), startOfWrites(leadOf(facts).notBefore, now));
     const auto complete = std::ranges::count_if(
         facts.candidates, [&](const Candidate &one) { return isLastApproval(facts.action, one); });
     if (facts.isAboutSetOfChanges())
@@ -84,8 +78,8 @@ QString emergencyEffectOf(const DecisionFacts &facts, core::Timestamp now)
                                  : u"An approver must review each request afterwards."_s;
     if (facts.isAboutSetOfChanges())
         return u"This approves the whole set immediately, without waiting for the remaining votes. "
-               u"The secrets will be written one by one%1. %2"_s.arg(startOfWrites(facts, now),
-                                                                     review);
+               u"The secrets will be written one by one%1. %2"_s.arg(
+                   startOfWrites(leadOf(facts).notBefore, now), review);
     return u"Your approval will take effect immediately, without waiting for the remaining "
            u"votes. "_s +
            review;

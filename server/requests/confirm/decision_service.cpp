@@ -7,6 +7,7 @@
 #include "server/requests/confirm/confirmation_rules.h"
 #include "server/requests/confirm/decision_scope.h"
 #include "server/requests/confirm/remark_repository.h"
+#include "server/requests/decide/newer_value_repository.h"
 #include "server/requests/decide/similar_requests.h"
 #include "server/requests/key_rules.h"
 #include "server/requests/request_permissions.h"
@@ -176,6 +177,20 @@ const AccessRequest &memberToEnd(const DecisionFacts &facts, const QUuid &namedI
     return found->request;
 }
 
+/// Agents don't wait for a request's lock, so a newer value can appear after the token was checked.
+bool overwritesUnseenValue(Transaction &tx, const DecisionFacts &facts)
+{
+    const auto isWarned = [](const Candidate &one) {
+        return std::ranges::any_of(one.request.warnings, domain::isAboutOverwrite);
+    };
+    const auto allowsMore = [&](const Candidate &one) {
+        return one.request.isPending() && storage::newer_values::allowedUntil(tx, one.request.id) >
+                                              one.request.newerValuesUntil;
+    };
+    return std::ranges::any_of(facts.candidates, isWarned) &&
+           std::ranges::any_of(facts.candidates, allowsMore);
+}
+
 /// Says which of several requests was refused.
 core::Error withRequest(core::Error error, const api::DecisionInput &input,
                         const AccessRequest &request)
@@ -221,18 +236,18 @@ DecisionFacts DecisionService::load(Transaction &tx, const domain::Caller &calle
     if (facts.candidates.empty())
         return facts;
     domain::markDecidable(facts, caller, inclusion == api::Inclusion::None);
+    const auto addressOf = [](Candidate &one) { return &one.request; };
+    m_query.addValueChecks(tx, caller,
+                           facts.candidates | std::views::transform(addressOf) |
+                               std::ranges::to<std::vector>());
     if (addsSimilar)
         domain::keepRoutine(facts);
-    std::vector<AccessRequest *> concerned;
     QList<QUuid> concernedIds;
-    for (Candidate &candidate : facts.candidates) {
-        if (facts.concerns(candidate)) {
-            concerned.push_back(&candidate.request);
+    for (const Candidate &candidate : facts.candidates) {
+        if (facts.concerns(candidate))
             concernedIds.append(candidate.request.id);
-        }
     }
-    m_query.addValueChecks(tx, caller, concerned);
-    facts.remarks = storage::remarks::list(tx, viewerOf(caller), concernedIds);
+    facts.remarks = storage::remarks::list(tx, viewerOf(caller), caller.id, concernedIds);
     return facts;
 }
 
@@ -257,8 +272,11 @@ Result<api::DecisionPreview> DecisionService::preview(const domain::CallContext 
         DecisionFacts facts = load(tx, call.actor, action, *named, inclusion);
         if (facts.candidates.empty())
             return notVisible(u"request");
-        if (facts.candidates.size() == 1)
-            m_query.addContext(tx, call, facts.candidates.front().request);
+        for (Candidate &one : facts.candidates) {
+            const bool lacksKeys = !one.request.keyChanges || !one.request.keyChanges->knownAt;
+            if (facts.candidates.size() == 1 || (lacksKeys && !one.request.set))
+                m_query.addContext(tx, call, one.request);
+        }
         if (const auto project = facts.first().projectId;
             project && domain::maySeeProject(domain::scopesOf(call.actor), *project))
             facts.projectName = storage::projects::namesOf(tx, {*project})[*project];
@@ -354,8 +372,11 @@ DecisionService::decide(const domain::CallContext &call, const api::DecisionInpu
         auto facts = load(tx, call.actor, input.action, *named, api::Inclusion::None);
         if (facts.candidates.empty())
             return notVisible(u"request");
-        // If there's nothing left to decide, the usual error explains more than a new preview.
-        if (*seen && facts.decidableCount() > 0) {
+        // If the requests have all ended, the usual error explains more than a new preview.
+        const auto isOpen = [](const Candidate &one) {
+            return one.isDecidable() || one.request.isPending();
+        };
+        if (*seen && std::ranges::any_of(facts.candidates, isOpen)) {
             if (const auto same = domain::checkNothingIsNew(facts, **seen); !same)
                 return failure(same);
         }
@@ -369,6 +390,10 @@ DecisionService::decide(const domain::CallContext &call, const api::DecisionInpu
         if (const auto done = apply(call, input, *facts); !done)
             return failure(done);
         return m_unitOfWork.read([&](Transaction &tx) -> Result<Decided> {
+            if (*seen && overwritesUnseenValue(tx, *facts))
+                return failure(ErrorCode::PreconditionFailed,
+                               u"A secret has just been changed. Review it before you continue."_s,
+                               u"/seen"_s);
             Decided decided;
             for (AccessRequest &one :
                  m_query.detailsOfMany(tx, call.actor, {ids.begin(), ids.end()}))

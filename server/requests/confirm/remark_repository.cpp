@@ -29,11 +29,12 @@ const QString endedRequests = uR"(
 
 } // namespace
 
-std::vector<domain::Remark> remarks::list(Transaction &tx, const RequestViewer &viewer,
-                                          const QList<QUuid> &requestIds)
+domain::Remarks remarks::list(Transaction &tx, const RequestViewer &viewer, const QUuid &viewerId,
+                              const QList<QUuid> &requestIds)
 {
     // The subquery hides the number of IDs, as in comments::newestByColleagues. `source` is a
-    // Remark::Source. A rejected set of changes has its vote and reason on just one member.
+    // Remark::Source. A rejected set of changes has its vote and reason on just one member, so
+    // `kept` drops the generic reasons of the others. The rows with `hidden` are the tallies.
     static const QString listRemarks = uR"(
         WITH RECURSIVE wanted AS (
             SELECT r.* FROM unnest((SELECT ?::uuid[])) AS given (id) CROSS JOIN LATERAL (
@@ -59,40 +60,59 @@ std::vector<domain::Remark> remarks::list(Transaction &tx, const RequestViewer &
             SELECT wanted_id, id, min(source) FROM earlier
             WHERE (SELECT %2 FROM access_requests r WHERE r.id = earlier.id) GROUP BY wanted_id, id),
         said AS (
-            SELECT wanted_id, source, remark.* FROM sources CROSS JOIN LATERAL (
-                SELECT c.id, false AS is_rejection, c.author_id, c.text, c.created_at AS at
+            SELECT wanted_id, source, remark.*,
+                   bool_or(is_rejection AND author_id IS NOT NULL) OVER (PARTITION BY wanted_id, at) AS has_vote,
+                   row_number() OVER (PARTITION BY wanted_id, author_id ORDER BY at DESC, remark.id) AS age
+            FROM sources CROSS JOIN LATERAL (
+                SELECT c.id, false AS is_rejection, c.author_id, c.created_at AS at
                 FROM request_comments c WHERE c.request_id = sources.id
                 UNION ALL
                 SELECT r.id, true, (SELECT a.approver_id FROM approvals a WHERE a.request_id = r.id AND a.decision = 'reject' LIMIT 1),
-                       coalesce(r.reject_reason, ''), r.finished_at
+                       r.finished_at
                 FROM access_requests r WHERE r.id = sources.id AND (source = 2 AND r.status = 'rejected') IS TRUE) AS remark),
-        ranked AS (
-            SELECT said.*, said.author_id IS NOT DISTINCT FROM wanted.requester_id AS is_requester,
-                   row_number() OVER (PARTITION BY wanted_id, author_id ORDER BY at DESC, said.id) AS age
-            FROM said JOIN wanted ON wanted.id = wanted_id)
-        SELECT wanted_id, source, ranked.id, is_rejection, author_id, at, author.*,
-               CASE WHEN row_number() OVER (ORDER BY is_requester, age, at DESC, ranked.id) <= 200 THEN text END AS text
-        FROM ranked LEFT JOIN LATERAL (
+        kept AS (SELECT * FROM said WHERE author_id IS NOT NULL OR NOT has_vote),
+        shown AS (
+            SELECT id, is_rejection, author_id, at, min(source) AS source, string_agg(wanted_id::text, ' ') AS request_ids
+            FROM kept GROUP BY id, is_rejection, author_id, at
+            ORDER BY author_id IS NOT DISTINCT FROM (SELECT requester_id FROM wanted LIMIT 1), min(age), at DESC, id LIMIT 200)
+        SELECT shown.*, author.*, NULL::bigint AS hidden,
+               CASE WHEN is_rejection THEN (SELECT r.reject_reason FROM access_requests r WHERE r.id = shown.id)
+                    ELSE (SELECT c.text FROM request_comments c WHERE c.id = shown.id) END AS text
+        FROM shown LEFT JOIN LATERAL (
             SELECT coalesce(nullif(u.display_name, ''), u.email) AS author_name, u.email AS author_email
             FROM users u WHERE u.id = author_id OFFSET 0) AS author ON true
-        ORDER BY at, ranked.id, wanted_id)"_s.arg(endedRequests, maySeeCondition);
+        UNION ALL
+        SELECT wanted_id, NULL, NULL, NULL, NULL, NULL, NULL, NULL, count(*) FILTER (WHERE id NOT IN (SELECT id FROM shown)),
+               md5(string_agg(id::text, '' ORDER BY id))
+        FROM kept WHERE is_rejection OR author_id <> ?::uuid GROUP BY wanted_id
+        ORDER BY at, id)"_s.arg(endedRequests, maySeeCondition);
 
-    std::vector<domain::Remark> found;
+    domain::Remarks found;
     if (requestIds.isEmpty())
         return found;
-    const auto rows = tx.query(listRemarks, {arrayOf(requestIds), viewer.readAll, viewer.userId,
-                                             jsonText(viewer.approveScopes)});
-    found.reserve(rows.size());
-    for (const Row &row : rows)
-        found.push_back({.id = row.uuid("id"_L1),
-                         .requestId = row.uuid("wanted_id"_L1),
-                         .source = static_cast<domain::Remark::Source>(row.integer("source"_L1)),
-                         .isRejection = row.flag("is_rejection"_L1),
-                         .authorId = row.optionalUuid("author_id"_L1).value_or(QUuid()),
-                         .authorName = row.text("author_name"_L1),
-                         .authorEmail = row.text("author_email"_L1),
-                         .text = row.optionalText("text"_L1),
-                         .at = row.time("at"_L1)});
+    for (const auto rows =
+             tx.query(listRemarks, {arrayOf(requestIds), viewer.readAll, viewer.userId,
+                                    jsonText(viewer.approveScopes), viewerId});
+         const Row &row : rows) {
+        const QUuid id = row.uuid("id"_L1);
+        if (!row.isNull("hidden"_L1)) {
+            found.tallies.push_back({.requestId = id,
+                                     .digest = row.text("text"_L1),
+                                     .hasHidden = row.integer("hidden"_L1) > 0});
+            continue;
+        }
+        domain::Remark &remark = found.shown.emplace_back(
+            domain::Remark{.id = id,
+                           .source = static_cast<domain::Remark::Source>(row.integer("source"_L1)),
+                           .isRejection = row.flag("is_rejection"_L1),
+                           .authorId = row.optionalUuid("author_id"_L1).value_or(QUuid()),
+                           .authorName = row.text("author_name"_L1),
+                           .authorEmail = row.text("author_email"_L1),
+                           .text = row.text("text"_L1),
+                           .at = row.time("at"_L1)});
+        for (const QString &requestId : row.text("request_ids"_L1).split(u' '))
+            remark.requestIds.append(QUuid(requestId));
+    }
     return found;
 }
 

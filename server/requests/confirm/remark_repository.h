@@ -11,9 +11,9 @@ namespace sb::storage::remarks {
 /// they correct, and of the requester's recently rejected or withdrawn requests for the same keys,
 /// as far as the viewer may see those.
 ///
-/// At most 200 have their text. Everyone's latest remark on each request has priority, and the
-/// requester comes last.
-[[nodiscard]] std::vector<domain::Remark> list(Transaction &tx, const RequestViewer &viewer,
-                                               const QList<QUuid> &requestIds);
+/// Returns at most 200 remarks. Everyone's latest on each request has priority, and the requester
+/// comes last. All the requests must have the same requester.
+[[nodiscard]] domain::Remarks list(Transaction &tx, const RequestViewer &viewer,
+                                   const QUuid &viewerId, const QList<QUuid> &requestIds);
 
 } // namespace sb::storage::remarks

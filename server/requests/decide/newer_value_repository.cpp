@@ -180,6 +180,14 @@ void newer_values::allowUntil(Transaction &tx, const QUuid &requestId, core::Tim
     tx.execute(allow, {until, requestId});
 }
 
+std::optional<core::Timestamp> newer_values::allowedUntil(Transaction &tx, const QUuid &requestId)
+{
+    static const QString findTime =
+        u"SELECT newer_values_shown_until FROM access_requests WHERE id = ?"_s;
+
+    return tx.queryRow(findTime, {requestId}).value().optionalTime("newer_values_shown_until"_L1);
+}
+
 QString newer_values::nameOf(Transaction &tx, const QUuid &userId)
 {
     static const QString findName =

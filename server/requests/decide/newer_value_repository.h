@@ -55,6 +55,8 @@ void keepDates(Transaction &tx, const QUuid &correctionId, const QStringList &ke
 
 /// Lets the change overwrite the values that the server had learned about by this time.
 void allowUntil(Transaction &tx, const QUuid &requestId, core::Timestamp until);
+/// Returns the time that allowUntil() stored, if any.
+[[nodiscard]] std::optional<core::Timestamp> allowedUntil(Transaction &tx, const QUuid &requestId);
 
 /// Returns a user's display name, or their email address if they have none.
 [[nodiscard]] QString nameOf(Transaction &tx, const QUuid &userId);

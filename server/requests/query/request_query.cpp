@@ -598,6 +598,7 @@ void RequestQuery::addWarnings(storage::OpenedRequest &opened, domain::KeyVisibi
     warn(found.changeSince && !found.isDeletedSince, u"newer_change"_s);
     for (const QString &code : domain::newerValueWarnings(request, found.newerValues))
         warn(!found.isDeletedSince, code);
+    request.newerValuesUntil = domain::shownUntil(found.newerValues);
     warn(found.hasNewerValueInSet, u"newer_value_in_set"_s);
     warn(found.isPartialUndo, u"partial_undo"_s);
     warn(found.rival.has_value(), u"other_request_waits"_s);

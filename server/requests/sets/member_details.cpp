@@ -114,6 +114,7 @@ void RequestQuery::addContext(storage::Transaction &tx, const domain::CallContex
     if (!whole)
         return;
     request.history = whole->history;
+    request.mayAskForKeys = whole->mayAskForKeys;
     request.correction = whole->correction;
     request.keyChanges = whole->keyChanges;
     request.undone = whole->undone;

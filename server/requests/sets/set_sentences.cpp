@@ -61,14 +61,6 @@ QString stillNeededText(int count)
     return (count == 1 ? u"%1 still needs approval."_s : u"%1 still need approval."_s).arg(count);
 }
 
-/// Returns e.g. `, starting on {time:…}`, or an empty string if the set isn't scheduled for later.
-QString startOfWrites(const StoredSet &set, core::Timestamp now)
-{
-    return set.notBefore && *set.notBefore > now
-               ? QString(u", starting on "_s + timePlaceholder(*set.notBefore))
-               : QString();
-}
-
 QString pendingChangesText(const StoredSet &stored, const api::RequestSet &set)
 {
     if (set.counts.pending < set.counts.total())
@@ -145,7 +137,7 @@ QString progressOfChanges(const StoredSet &stored, const api::RequestSet &set, c
         return joinedSentences({resultOfSet(set, u"written"_s, byVoterText(rejectionOf(stored))),
                                 laterUndosText(stored)});
     return u"Approved. The %1 secrets will be written one by one%2."_s.arg(
-        QString::number(set.size), startOfWrites(stored, now));
+        QString::number(set.size), startOfWrites(stored.notBefore, now));
 }
 
 QString progressOfReads(const api::RequestSet &set, const QString &byVoter)
@@ -209,7 +201,7 @@ api::RequestSet describeSet(const StoredSet &set, core::Timestamp now)
     if (described.counts.pending > 0)
         described.approvalEffect =
             set.isOfChanges ? u"%1 They are then written one by one%2."_s.arg(
-                                  holdText(described), startOfWrites(set, now))
+                                  holdText(described), startOfWrites(set.notBefore, now))
                             : u"Each secret is read as soon as its request is approved."_s;
     return described;
 }
@@ -227,6 +219,12 @@ void explainRejection(api::AccessRequest &member, const StoredSet &set)
     if (set.isOfChanges && set.rejection && member.status == RequestStatus::Rejected)
         member.progressText = joinedSentences({u"Rejected%1."_s.arg(byVoterText(&*set.rejection)),
                                                rejectionReasonText(&*set.rejection)});
+}
+
+QString startOfWrites(const std::optional<core::Timestamp> &notBefore, core::Timestamp now)
+{
+    return notBefore > now ? QString(u", starting on "_s + timePlaceholder(notBefore.value()))
+                           : QString();
 }
 
 QString holdText(const api::RequestSet &set)

@@ -17,6 +17,9 @@ void addSet(api::AccessRequest &member, const StoredSet &set, const api::Request
 /// who rejected the set and why. Does nothing if the reader may not see that vote.
 void explainRejection(api::AccessRequest &member, const StoredSet &set);
 
+/// Returns e.g. `, starting on {time:…}`, or an empty string if the set isn't scheduled for later.
+[[nodiscard]] QString startOfWrites(const std::optional<core::Timestamp> &notBefore,
+                                    core::Timestamp now);
 /// Returns e.g. `Nothing is written until both secrets are approved.`
 [[nodiscard]] QString holdText(const api::RequestSet &set);
 /// Returns e.g. `11 of 12 secrets were written`, without a trailing period.

@@ -223,6 +223,7 @@ private Q_SLOTS:
             m_broker->submitEach({u"dev/a"_s, u"dev/b"_s, u"dev/c"_s, u"dev/d"_s});
         m_broker->comment(ids[2], colleague, u"Do not approve"_s);
         const QStringList others = m_broker->submitEach({u"prod/a"_s, u"app/a"_s});
+        m_broker->submitId(withValue(u"dev/bad"_s, u"todo"_s));
         m_broker->submit(changeOf(u"dev/e"_s), u"admin"_s);
         m_broker->submitId(SetBroker::readOf(u"dev/f"_s, {u"K"_s}));
         const QStringList set = m_broker->submitSet({u"dev/g"_s, u"dev/h"_s});
@@ -230,7 +231,7 @@ private Q_SLOTS:
         const QJsonObject preview = m_broker->preview({ids[1]}, similar);
         QCOMPARE(itemIds(preview), (QStringList{ids[0], ids[1], ids[3]}));
         QCOMPARE(preview[u"sentence"], u"developer has 3 similar requests in shop/dev."_s);
-        QVERIFY(textsOf(preview[u"notes"]).last().startsWith(u"2 other requests from this person"));
+        QVERIFY(textsOf(preview[u"notes"]).last().startsWith(u"3 other requests from this person"));
         QCOMPARE(itemIds(m_broker->preview({ids[2]}, similar), u"needs_opt_in"_s),
                  QStringList{ids[2]});
         QCOMPARE(itemIds(m_broker->preview({others[0]}, similar)), QStringList{others[0]});
@@ -259,6 +260,27 @@ private Q_SLOTS:
         QVERIFY(isUnseen(m_broker->decide(u"review"_s, {ids[1]}, approver, seeing(review))));
     }
 
+    void remarkOnRejectedSetCountsOnceForAllMembers()
+    {
+        QStringList refs;
+        for (int number = 0; number < 50; ++number)
+            refs.append(u"app/%1"_s.arg(number));
+        const QString rejected = m_broker->submitSet(refs).first();
+        QStringList said;
+        for (int number = 0; number < 6; ++number)
+            m_broker->comment(rejected, colleague, said.emplace_back(u"No %1"_s.arg(number)));
+        QCOMPARE(m_broker->reject(rejected, colleague).status, 200);
+        QCOMPARE(quotesOf(m_broker->submitSet(refs).first()), said << u"wrong release"_s);
+    }
+
+    void previewAsksAnAgentForUnknownKeys()
+    {
+        const QString id = m_broker->submitId(changeOf(u"app/unknown"_s));
+        m_broker->sql("DELETE FROM sync_jobs");
+        QCOMPARE(m_broker->preview({id})[u"is_refreshing"], true);
+        QCOMPARE(m_broker->count("sync_jobs"), 1);
+    }
+
     void floodOfCommentsCannotPushOutAnObjection()
     {
         const QString id = m_broker->submitId(changeOf(u"app/db"_s));
@@ -268,7 +290,8 @@ private Q_SLOTS:
                       "generate_series(1, 300) AS n");
         const QJsonObject preview = m_broker->preview({id});
         QCOMPARE(preview[u"concerns"].toArray().size(), 201);
-        QCOMPARE(ofConcerns(preview, m_quote, m_stops), QStringList{u"Do not approve"_s});
+        QCOMPARE(ofConcerns(preview, m_quote, m_stops),
+                 (QStringList{QString(), u"Do not approve"_s}));
         QCOMPARE(m_broker->decide(u"approve"_s, {id}, approver, seeing(preview)).status, 200);
     }
 };

@@ -24,9 +24,10 @@ private:
         return m_broker->decide(u"approve"_s, ids, approver, more);
     }
 
-    void hotfix(const QString &ref)
+    void hotfix(const QString &ref, const QString &key = u"K"_s)
     {
-        m_broker->approve(m_broker->submit(changeOf(ref), u"admin"_s).value(u"id").toString());
+        m_broker->approve(
+            m_broker->submit(SetBroker::patchOf(ref, {key}), u"admin"_s).value(u"id").toString());
         m_broker->write(m_broker->agent.claim(u"patch"_s));
     }
 
@@ -107,8 +108,26 @@ private Q_SLOTS:
             m_broker->submitId(changeOf(u"strict/b"_s, {{u"corrects_id"_s, ids[1]}}));
         QCOMPARE(newsAfterRefusal(), u"The requester has corrected a request."_s);
         QVERIFY(!itemIds(shown).contains(ids[1]));
+        QCOMPARE(approve(ids.first(2), seeing(shown)).error(), u"not_pending"_s);
         QVERIFY(itemIds(shown, u"needs_opt_in"_s).contains(corrected));
         QCOMPARE(approve(itemIds(shown), seeing(shown)).status, 200);
+    }
+
+    void tokenIsCheckedForMemberThatNoLongerNeedsTheVote()
+    {
+        const QStringList ids = m_broker->submitSet(m_refs);
+        const QJsonObject shown = m_broker->preview(ids);
+        QCOMPARE(m_broker->vote(ids[0], colleague).status, 200);
+        QVERIFY(isUnseen(approve({ids[0]}, seeing(shown))));
+    }
+
+    void hotfixToASecondKeyIsNew()
+    {
+        const QString id = m_broker->submitId(SetBroker::patchOf(m_refs[0], {u"K"_s, u"L"_s}));
+        hotfix(m_refs[0]);
+        const QJsonObject shown = m_broker->preview({id});
+        hotfix(m_refs[0], u"L"_s);
+        QVERIFY(isUnseen(approve({id}, seeing(shown))));
     }
 
     void rejectionAndWithdrawalAreNeverRefusedForNews()
