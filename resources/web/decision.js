@@ -123,7 +123,7 @@ export async function decide(action, ids, {isAlone = false, note} = {}) {
     if (refusalText(now)) throw new Error(`This is no longer possible. ${refusalText(now)}`);
     const lost = sent.filter((id) => !now.items.some((item) => item.request.id === id && !item.why_not)).length;
     const isOutdated = error.code === 'precondition_failed' && error.names('/seen');
-    const change = now.news_text ?? (lost > 0 ? `${counted(lost, 'request')} can no longer be included.` : isOutdated && 'Something has changed.');
+    const change = now.update_text ?? (lost > 0 ? `${counted(lost, 'request')} can no longer be included.` : isOutdated && 'Something has changed.');
     if (!change && error.code !== 'signed_in_again') throw error;
     ({token} = now);
     throw new NeedsReview(error.code === 'signed_in_again' ? [change, error.message].filter(Boolean).join(' ')

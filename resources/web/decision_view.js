@@ -76,12 +76,12 @@ export function decisionView(action, isSingle, changed) {
    * @param {boolean} hasChanged False if the preview only repeats what is already shown.
    */
   function drawItem(item, hasChanged) {
-    const {request, why_not: whyNot, needs_opt_in: needsOptIn, has_news: hasNews} = item;
+    const {request, why_not: whyNot, needs_opt_in: needsOptIn, has_update: hasUpdate} = item;
     const isFirstDraw = !rows.has(request.id);
     const row = rows.get(request.id) ?? listItem(!shown.is_all_or_none);
     rows.set(request.id, row);
     // Clear the checkbox only once for each concern, because the user may select the request again.
-    if (whyNot || (isFirstDraw ? needsOptIn || hasNews : needsOptIn && hasNews && hasChanged)) row.tick.checked = false;
+    if (whyNot || (isFirstDraw ? needsOptIn || hasUpdate : needsOptIn && hasUpdate && hasChanged)) row.tick.checked = false;
     row.tick.disabled = Boolean(whyNot);
     row.element.classList.toggle('listed', Boolean(whyNot));
     update(row.line, h('strong', {}, secretText(request)), ...showsKeys ? memberLine(request, requests()) : []);

@@ -286,7 +286,7 @@ interface DecisionItem {
   request: AccessRequest;
   why_not?: string;
   needs_opt_in: boolean;
-  has_news: boolean;
+  has_update: boolean;
 }
 
 interface DecisionConcern {
@@ -312,7 +312,7 @@ interface DecisionPreview {
   sentence: string;
   effect_text: string;
   partial_effect_text?: string;
-  news_text?: string;
+  update_text?: string;
   is_all_or_none: boolean;
   is_refreshing: boolean;
   items: DecisionItem[];

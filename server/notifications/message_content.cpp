@@ -1,13 +1,13 @@
 #include "server/notifications/message_content.h"
 
 #include "server/platform/common/sentence_text.h"
+#include "server/requests/decide/similar_requests.h"
 #include "server/requests/query/patch_outcome.h"
 #include "server/requests/query/request_sentences.h"
 #include "server/requests/query/summary_rules.h"
 #include "server/requests/sets/set_sentences.h"
 #include "server/requests/values/database_user_rules.h"
 #include "shared/api/access_text.h"
-#include "shared/api/alike_requests.h"
 #include "shared/api/change_text.h"
 #include "shared/api/request_text.h"
 #include "shared/api/store_rules.h"
@@ -194,14 +194,15 @@ private:
             m_isMail && !m_first.snapshot.notificationChannels.contains(m_notification.channel);
         const QString approval = isPersonal ? u"your approval"_s : u"approval"_s;
         const QString total =
-            api::totalText({m_notification.requests.begin(), m_notification.requests.end()});
+            domain::countKinds({m_notification.requests.begin(), m_notification.requests.end()})
+                .join(u", "_s);
         return {
             .headline = u"%1%2 wants to %3"_s.arg(
                 m_notification.event == NotificationEvent::Submitted ? QString() : u"Reminder: "_s,
                 requester(), requestedAction()),
             .next = isOne() ? u"The request is waiting for %1."_s.arg(approval)
-                            : u"%1 requests are waiting for %2. %3"_s.arg(QString::number(count()),
-                                                                          approval, total)};
+                            : u"%1 requests are waiting for %2. Total: %3."_s.arg(
+                                  QString::number(count()), approval, total)};
     }
 
     [[nodiscard]] MessageContent emergency() const

@@ -2,7 +2,7 @@
 
 #include "server/notifications/message_content.h"
 #include "server/notifications/watch_text.h"
-#include "shared/api/alike_requests.h"
+#include "server/requests/decide/similar_requests.h"
 #include "shared/api/request_text.h"
 #include "shared/api/store_rules.h"
 #include "shared/codec/json_writer.h"
@@ -62,14 +62,11 @@ bool isAboutOneSet(const Notification &notification)
 QString queryOfBatch(const Notification &notification)
 {
     const domain::NotifiedRequest &first = notification.requests.at(0);
-    const auto isAlike = [&](api::AccessRequest request) {
-        // Assume that the recipient may decide the request. The page checks their actual
-        // permissions.
-        request.mayDecide = true;
-        return api::whyNotTogether(first, request).isEmpty();
+    const auto isSimilar = [&](const api::AccessRequest &request) {
+        return request.isPending() && domain::whyNotSimilar(first, request).isEmpty();
     };
     if (!domain::asksForDecision(notification.event) || notification.moreCount > 0 ||
-        !std::ranges::all_of(notification.requests, isAlike))
+        !std::ranges::all_of(notification.requests, isSimilar))
         return {};
     return u"?alike=%1&project=%2&environment=%3"_s.arg(
         core::toText(first.requesterId), core::toText(first.projectId.value()),

@@ -33,7 +33,7 @@ int watch_messages::queueDueLists(Transaction &tx)
             SELECT environment_id, item, max(due_at) AS due_at, max(urgency) AS urgency, max(urgency) > max(told_urgency) AS is_news
             FROM items WHERE EXISTS (SELECT FROM watched) GROUP BY environment_id, item HAVING max(urgency) > 0),
         summed AS MATERIALIZED (
-            SELECT environment_id, jsonb_object_agg(item, urgency) AS told, bool_or(is_news) AS has_news, max(urgency) AS urgency,
+            SELECT environment_id, jsonb_object_agg(item, urgency) AS told, bool_or(is_news) AS has_update, max(urgency) AS urgency,
                    (array_agg(jsonb_build_object('secret_id', item, 'at', due_at,
                                                  'state', ('{within_30_days,within_7_days,overdue}'::text[])[urgency])
                               ORDER BY is_news DESC, due_at, item) FILTER (WHERE due_at IS NOT NULL))[1:(?::integer)] AS secrets,
@@ -44,7 +44,7 @@ int watch_messages::queueDueLists(Transaction &tx)
             FROM compared GROUP BY environment_id),
         judged AS (
             SELECT w.environment_id, w.notification_channels, s.secrets, s.rest, coalesce(s.told, '{}') AS told,
-                   (s.has_news OR s.urgency = 3 AND w.told_at <= now() - interval '7 days') IS TRUE AS is_to_tell
+                   (s.has_update OR s.urgency = 3 AND w.told_at <= now() - interval '7 days') IS TRUE AS is_to_tell
             FROM watched w LEFT JOIN summed s USING (environment_id)),
         noted AS (
             UPDATE environment_watches w SET told = j.told, told_at = CASE WHEN j.is_to_tell THEN now() ELSE w.told_at END

@@ -2,7 +2,6 @@ sb_add_library(sb_api
     SOURCES
         access_text.cpp
         agent_setup.cpp
-        alike_requests.cpp
         asked_value.cpp
         emergency.cpp
         gitops.cpp

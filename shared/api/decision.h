@@ -93,7 +93,7 @@ struct DecisionItem
     bool needsOptIn = false;
     /// The caller's vote gives this request all the approvals that it needs.
     bool isLastApproval = false;
-    bool hasNews = false;
+    bool hasUpdate = false;
 
     bool operator==(const DecisionItem &) const = default;
 
@@ -106,7 +106,7 @@ struct DecisionItem
                          field("why_not", &I::whyNot).readableIfSet(),
                          field("needs_opt_in", &I::needsOptIn).readable(),
                          field("is_last_approval", &I::isLastApproval).readable(),
-                         field("has_news", &I::hasNews).readable()};
+                         field("has_update", &I::hasUpdate).readable()};
     }
 };
 
@@ -187,7 +187,7 @@ struct DecisionPreview
     /// With several items: what it does if it leaves some out. It may contain times.
     QString partialEffectText = {};
     /// Set if anything is new, such as `This set has a new comment.`
-    QString newsText = {};
+    QString updateText = {};
     /// The decision must cover every decidable item.
     bool isAllOrNone = false;
     /// An agent is being asked for a secret's keys, so another preview soon may have more concerns.
@@ -211,7 +211,7 @@ struct DecisionPreview
                          field("sentence", &P::sentence).readable(),
                          field("effect_text", &P::effectText).readable(),
                          field("partial_effect_text", &P::partialEffectText).readableIfSet(),
-                         field("news_text", &P::newsText).readableIfSet(),
+                         field("update_text", &P::updateText).readableIfSet(),
                          field("is_all_or_none", &P::isAllOrNone).readable(),
                          field("is_refreshing", &P::isRefreshing).readable(),
                          field("items", &P::items).readable(),

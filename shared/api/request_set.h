@@ -55,9 +55,11 @@ struct RequestSet
     /// The ID of the set's first request. It stays the same even if that request is corrected.
     QUuid id = {};
     int size = 0;
-    /// The overall status. It's `failed` if the set has ended and only some members were executed.
+    /// The first status that any member has, out of pending, approved, failed, rejected, cancelled,
+    /// expired and executed.
     OpenEnum<RequestStatus> status = RequestStatus::Pending;
-    /// A label to show instead of the status, such as `11 of 12 written`. Usually empty.
+    /// Set if a member has failed, or if the set has ended partly executed: a label to show instead
+    /// of the status, such as `11 of 12 written`.
     QString statusText = {};
     SetCounts counts = {};
     /// How many pending members still need approvals of their own.
@@ -78,9 +80,6 @@ struct RequestSet
     std::optional<QUuid> openUndoId = {};
 
     bool operator==(const RequestSet &) const = default;
-
-    /// True once every member has been submitted. Until then, the server refuses votes.
-    [[nodiscard]] bool isFull() const { return counts.total() == size; }
 
     [[nodiscard]] bool hasSucceeded() const { return counts.executed == size; }
 

@@ -41,23 +41,6 @@ Query queryOf(const RequestFilter &filter)
                     {names::foldSets, filter.foldsSets ? u"true"_s : QString()}});
 }
 
-constexpr QStringView seenWarningsMember = u"seen_warnings";
-constexpr QStringView seenCommentsMember = u"seen_comments";
-
-template <typename Vote> void writeSeen(JsonWriter &json, const Vote &vote)
-{
-    if (vote.seenWarnings)
-        json.field(seenWarningsMember, *vote.seenWarnings);
-    if (vote.seenComments)
-        json.field(seenCommentsMember, *vote.seenComments);
-}
-
-bool pointsAtMember(const ApiError &error, QStringView member)
-{
-    return std::ranges::contains(error.error.details, QString(u'/' + member.toString()),
-                                 &core::ErrorDetail::pointer);
-}
-
 /// True if JSON can carry the value as a string: UTF-8 without U+0000. Other values are sent in
 /// base64.
 bool isText(const core::SecretBytes &value)
@@ -202,10 +185,6 @@ void writeUndo(JsonWriter &json, const UndoDraft &draft)
         json.field(u"corrects_id", *draft.correctsId);
     if (draft.overwriteNewer.has_value())
         json.field(u"overwrite_newer", *draft.overwriteNewer);
-    if (draft.setId)
-        json.field(u"set_id", *draft.setId);
-    if (draft.setSize)
-        json.field(u"set_size", *draft.setSize);
 }
 
 ApiCall undoCall(const QUuid &id, const UndoDraft &draft, const KeyText &key)
@@ -298,22 +277,10 @@ auto callWithText(const char *route, QStringView member)
 
 } // namespace
 
-bool isUnseenWarning(const ApiError &error)
+bool isUnseenUpdate(const ApiError &error)
 {
     return error.error.code == core::ErrorCode::PreconditionFailed &&
-           pointsAtMember(error, seenWarningsMember);
-}
-
-bool isUnseenComment(const ApiError &error)
-{
-    return error.error.code == core::ErrorCode::PreconditionFailed &&
-           pointsAtMember(error, seenCommentsMember);
-}
-
-bool isUnseenNews(const ApiError &error)
-{
-    return error.error.code == core::ErrorCode::PreconditionFailed &&
-           pointsAtMember(error, u"seen");
+           std::ranges::contains(error.error.details, u"/seen"_s, &core::ErrorDetail::pointer);
 }
 
 std::optional<std::size_t> refusedMemberOf(const ApiError &error)
@@ -325,14 +292,6 @@ std::optional<std::size_t> refusedMemberOf(const ApiError &error)
             return index;
     }
     return std::nullopt;
-}
-
-QStringList colleagueCommentIds(const api::AccessRequest &request)
-{
-    QStringList ids;
-    for (const api::Comment &comment : request.colleagueComments)
-        ids.append(core::toText(comment.id));
-    return ids;
 }
 
 RequestApi::RequestApi(const BrokerClient &broker)
@@ -376,11 +335,6 @@ RequestApi::RequestApi(const BrokerClient &broker)
                                          .body = api::creationBody(input)};
                       }),
       decide(broker, creationAt(routes::decisions)),
-      reject(broker, callWithText(routes::requestReject, u"reason")),
-      cancel(broker,
-             [](const QUuid &id, const KeyText &key) {
-                 return creation(contract::pathOf(routes::requestCancel, id), key, "{}"_ba);
-             }),
       revealAgain(broker,
                   [](const QUuid &id, const QStringList &keys, const KeyText &key) {
                       JsonWriter json;
@@ -407,7 +361,6 @@ RequestApi::RequestApi(const BrokerClient &broker)
                                   api::creationBody(api::Comment{.text = text}));
               }),
       previewUndo(broker, callAt(routes::requestUndo)), undo(broker, undoCall),
-      closeReview(broker, callWithText(routes::requestReview, u"comment")),
       remind(broker, postWithoutBody(routes::requestRemind)),
       callEmergency(broker, postWithoutBody(routes::requestCallEmergency)),
       wantedValues(broker, callAt(routes::wantedValues)), enterValue(broker, entryCall),
@@ -438,43 +391,6 @@ void RequestApi::fetchRestOfTimeline(const QUuid &id, Page<api::TimelineEvent> s
         fetchRestOfTimeline(id, std::move(soFar), context, std::move(callback));
     };
     m_broker.exchange(call, context, converted<Page<api::TimelineEvent>>(std::move(take)));
-}
-
-void RequestApi::approve(const QUuid &id, const ApprovalVote &vote, const KeyText &key,
-                         QObject *context, ResponseCallback<api::AccessRequest> callback) const
-{
-    JsonWriter json;
-    json.beginObject()
-        .fieldIfPresent(u"comment", vote.comment)
-        .fieldIfPresent(u"signature", vote.signature);
-    if (vote.seenApprovals)
-        json.field(u"approve_count", *vote.seenApprovals);
-    if (vote.deletesSecret)
-        json.field(u"deletes_secret", true);
-    writeSeen(json, vote);
-    json.endObject();
-    m_broker.exchange(creation(contract::pathOf(routes::requestApprove, id), key, json.take()),
-                      context, converted<api::AccessRequest>(std::move(callback)));
-}
-
-void RequestApi::approveInEmergency(const QUuid &id, const EmergencyVote &vote, const KeyText &key,
-                                    QObject *context,
-                                    ResponseCallback<api::AccessRequest> callback) const
-{
-    JsonWriter json;
-    json.beginObject().field(u"reason", vote.reason).fieldIfPresent(u"signature", vote.signature);
-    writeSeen(json, vote);
-    if (!vote.setMembers.empty()) {
-        json.key(u"set_members").beginArray();
-        for (const EmergencyMember &member : vote.setMembers) {
-            writeSeen(json.beginObject().field(u"id", member.id), member);
-            json.endObject();
-        }
-        json.endArray();
-    }
-    json.endObject();
-    m_broker.exchange(creation(contract::pathOf(routes::requestEmergency, id), key, json.take()),
-                      context, converted<api::AccessRequest>(std::move(callback)));
 }
 
 } // namespace sb::client

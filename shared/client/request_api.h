@@ -46,53 +46,6 @@ struct RequestFilter
     bool foldsSets = false;
 };
 
-struct ApprovalVote
-{
-    QString comment = {};
-    /// The request's `approveCount` as the voter saw it. If it has changed, the server casts no
-    /// vote and responds with PreconditionFailed.
-    std::optional<int> seenApprovals = {};
-    /// Needed if the request has a signed order.
-    QString signature = {};
-    /// Confirms that the voter was shown that the request deletes its secret. A delete can't be
-    /// approved without this.
-    bool deletesSecret = false;
-    /// The request's `warnings` as the voter saw them. If the request has a new warning, the server
-    /// casts no vote and responds with PreconditionFailed.
-    std::optional<QStringList> seenWarnings = {};
-    /// The IDs of the `colleagueComments` that the voter saw. If there's a new one, the server
-    /// casts no vote and responds with PreconditionFailed.
-    std::optional<QStringList> seenComments = {};
-};
-
-/// A member of a set that an emergency approval covers.
-struct EmergencyMember
-{
-    QUuid id = {};
-    /// These two are the same as in ApprovalVote.
-    std::optional<QStringList> seenWarnings = {};
-    std::optional<QStringList> seenComments = {};
-};
-
-struct EmergencyVote
-{
-    QString reason = {};
-    /// The next three are the same as in ApprovalVote.
-    QString signature = {};
-    std::optional<QStringList> seenWarnings = {};
-    std::optional<QStringList> seenComments = {};
-    /// For a set of changes: every member that still needs approvals.
-    std::vector<EmergencyMember> setMembers = {};
-};
-
-/// Whether the server rejected a vote because of a warning that `seenWarnings` lacks.
-[[nodiscard]] bool isUnseenWarning(const ApiError &error);
-/// Whether the server rejected a vote because of a comment that `seenComments` lacks.
-[[nodiscard]] bool isUnseenComment(const ApiError &error);
-
-/// Returns the IDs of the request's `colleagueComments`, for `seenComments`.
-[[nodiscard]] QStringList colleagueCommentIds(const api::AccessRequest &request);
-
 /// A request for a locked secret (shared/lock/new_order.h).
 struct SignedDraft
 {
@@ -112,9 +65,6 @@ struct UndoDraft
     std::optional<QUuid> correctsId = {};
     /// Copied from the preview whose warnings the requester accepted.
     std::optional<bool> overwriteNewer = {};
-    /// These two mean the same as in AccessRequest.
-    std::optional<QUuid> setId = {};
-    std::optional<std::int64_t> setSize = {};
 };
 
 /// One request of a set, before it's submitted.
@@ -156,7 +106,7 @@ struct SetCheck
 [[nodiscard]] std::optional<std::size_t> refusedMemberOf(const ApiError &error);
 
 /// Whether the server refused a decision because of something that its `seen` token lacks.
-[[nodiscard]] bool isUnseenNews(const ApiError &error);
+[[nodiscard]] bool isUnseenUpdate(const ApiError &error);
 
 struct NewLink
 {
@@ -211,11 +161,6 @@ public:
     const Method<api::DecisionPreview, api::DecisionPreviewInput> previewDecision;
     /// Decides all requests or none, and returns them in the order of their IDs in the input.
     const Method<Page<api::AccessRequest>, api::DecisionInput, KeyText> decide;
-    void approve(const QUuid &id, const ApprovalVote &vote, const KeyText &key, QObject *context,
-                 ResponseCallback<api::AccessRequest> callback) const;
-    /// The string is the reason.
-    const Method<api::AccessRequest, QUuid, QString, KeyText> reject;
-    const Method<api::AccessRequest, QUuid, KeyText> cancel;
     /// Creates a repeat reveal and returns it. If no keys are given, it uses the original request's
     /// keys.
     const Method<api::AccessRequest, QUuid, QStringList, KeyText> revealAgain;
@@ -229,10 +174,6 @@ public:
     /// be undone.
     const Method<api::UndoPreview, QUuid> previewUndo;
     const Method<api::AccessRequest, QUuid, UndoDraft, KeyText> undo;
-    void approveInEmergency(const QUuid &id, const EmergencyVote &vote, const KeyText &key,
-                            QObject *context, ResponseCallback<api::AccessRequest> callback) const;
-    /// The string is the comment.
-    const Method<api::AccessRequest, QUuid, QString, KeyText> closeReview;
     /// For the requester: `remind` notifies the approvers again, and `callEmergency` alerts the
     /// emergency approvers.
     const Method<api::AccessRequest, QUuid, KeyText> remind;

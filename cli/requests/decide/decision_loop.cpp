@@ -128,7 +128,7 @@ bool fetchUpdate(const Session &session, const Invocation &given, Decision &deci
         decision.ids.removeDuplicates();
     }
     auto preview = tryPreview(session, decision, decision.preview.token);
-    if (!preview || preview->newsText.isEmpty())
+    if (!preview || preview->updateText.isEmpty())
         return false;
     if (decision.isForSeveral && !asksAbout(given, Concern::Routine))
         skipNewlyApproved(*preview, decision.preview);
@@ -197,7 +197,7 @@ int decide(Session &session, const Invocation &given, Decision decision)
         input.signature = signature.value_or(QString());
         const auto response =
             session.tryCall(session.requests().decide, input, client::makeIdempotencyKey());
-        if (response || !isPossible || !client::isUnseenNews(response.error()))
+        if (response || !isPossible || !client::isUnseenUpdate(response.error()))
             return showResult(session, decision, selected, response);
         Decision refreshed = decision;
         if (!fetchUpdate(session, given, refreshed))

@@ -92,7 +92,7 @@ public:
     [[nodiscard]] Requests confirmList();
 
 private:
-    [[nodiscard]] bool isUpdated() const { return !m_preview.newsText.isEmpty(); }
+    [[nodiscard]] bool isUpdated() const { return !m_preview.updateText.isEmpty(); }
 
     [[nodiscard]] bool approvesDelete() const
     {
@@ -175,8 +175,8 @@ void DecisionPrompt::announceUpdate()
 {
     const bool goesOn = !m_asks && m_level != Concern::LikelyMistake;
     if (isUpdated())
-        showText(goesOn ? m_preview.newsText
-                        : u"Not %1. %2"_s.arg(m_decision.words.done, m_preview.newsText));
+        showText(goesOn ? m_preview.updateText
+                        : u"Not %1. %2"_s.arg(m_decision.words.done, m_preview.updateText));
 }
 
 /// Makes sure that the user can see the worst of the concerns that the next question is about.

@@ -262,7 +262,7 @@ void DecisionDialog::takePreview(api::DecisionPreview preview)
     const State before = std::exchange(m_state, State::Current);
     // News that arrives in the background may go unread. Keeping the old token makes the server
     // refuse the next attempt, and only then does the news count as seen.
-    if (before == State::Refused || preview.newsText.isEmpty())
+    if (before == State::Refused || preview.updateText.isEmpty())
         m_input.seen = preview.token;
     // Keep listing the same requests, including any that stop being routine.
     if (m_input.include == api::Inclusion::Similar && !preview.items.front().request.set) {
@@ -280,9 +280,9 @@ void DecisionDialog::takePreview(api::DecisionPreview preview)
         return showClosed();
     if (before == State::Refused)
         showChange(
-            tr("Nothing was saved. %1 Review it, then confirm again.").arg(preview.newsText));
-    else if (hasOtherToken && !preview.newsText.isEmpty())
-        showChange(preview.newsText);
+            tr("Nothing was saved. %1 Review it, then confirm again.").arg(preview.updateText));
+    else if (hasOtherToken && !preview.updateText.isEmpty())
+        showChange(preview.updateText);
     else if (isFirst)
         makeRoom();
     if (preview.isRefreshing)
@@ -427,7 +427,7 @@ void DecisionDialog::takeResponse(const ApiResult<client::Page<AccessRequest>> &
         return accept();
     }
     const client::ApiError &error = response.error();
-    if (client::isUnseenNews(error))
+    if (client::isUnseenUpdate(error))
         m_state = State::Refused;
     else
         fail(error);

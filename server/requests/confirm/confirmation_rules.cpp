@@ -30,8 +30,8 @@ bool isUnseen(const Concern &concern, const SeenToken &seen)
 }
 
 /// Returns a sentence about the most serious thing that `seen` lacks, or an empty string.
-QString newsText(const DecisionFacts &facts, const std::vector<Concern> &concerns,
-                 const SeenToken &seen)
+QString updateText(const DecisionFacts &facts, const std::vector<Concern> &concerns,
+                   const SeenToken &seen)
 {
     const QString subject = facts.set()                    ? u"This set"_s
                             : facts.candidates.size() == 1 ? u"This request"_s
@@ -136,7 +136,7 @@ std::vector<api::DecisionItem> itemsOf(const DecisionFacts &facts,
         const AccessRequest &request = candidate.request;
         const Weight weight = ownWeightOf(request.id, shared);
         const bool isNewcomer = seen && !seen->has(request.id, listedFact);
-        const auto isOwnNews = [&](const Concern &concern) {
+        const auto isOwnUpdate = [&](const Concern &concern) {
             return concern.requestId == request.id && isUnseen(concern, *seen);
         };
         sorted.emplace(
@@ -146,9 +146,9 @@ std::vector<api::DecisionItem> itemsOf(const DecisionFacts &facts,
                               .needsOptIn = hasChoice && candidate.isDecidable() &&
                                             (isNewcomer || needsOptIn(request, weight)),
                               .isLastApproval = isLastApproval(facts.action, candidate),
-                              .hasNews = seen && !facts.endsRequests() &&
-                                         (!seen->has(request.id, stateFactOf(facts, request)) ||
-                                          std::ranges::any_of(concerns, isOwnNews))});
+                              .hasUpdate = seen && !facts.endsRequests() &&
+                                           (!seen->has(request.id, stateFactOf(facts, request)) ||
+                                            std::ranges::any_of(concerns, isOwnUpdate))});
     }
     return sorted | std::views::values | std::views::as_rvalue | std::ranges::to<std::vector>();
 }
@@ -160,7 +160,8 @@ api::DecisionPreview previewOf(const DecisionFacts &facts, const std::optional<S
 {
     const std::vector<Concern> concerns = concernsOf(facts);
     std::vector<SharedConcern> shared = merged(facts, concerns, seen);
-    api::DecisionPreview preview{.newsText = seen ? newsText(facts, concerns, *seen) : QString(),
+    api::DecisionPreview preview{.updateText =
+                                     seen ? updateText(facts, concerns, *seen) : QString(),
                                  .isAllOrNone = facts.isAllOrNone(),
                                  .items = itemsOf(facts, concerns, shared, seen)};
     addSentences(preview, facts, now);
@@ -190,11 +191,11 @@ api::DecisionPreview previewOf(const DecisionFacts &facts, const std::optional<S
 
 core::Result<void> checkNothingIsNew(const DecisionFacts &facts, const SeenToken &seen)
 {
-    const QString news = newsText(facts, concernsOf(facts), seen);
-    if (news.isEmpty())
+    const QString text = updateText(facts, concernsOf(facts), seen);
+    if (text.isEmpty())
         return {};
     return core::failure(core::ErrorCode::PreconditionFailed,
-                         news + u" Review it before you continue."_s, u"/seen"_s);
+                         text + u" Review it before you continue."_s, u"/seen"_s);
 }
 
 } // namespace sb::domain

@@ -2,6 +2,7 @@
 
 #include "server/platform/common/sentence_text.h"
 #include "server/requests/confirm/decision_scope.h"
+#include "server/requests/decide/similar_requests.h"
 #include "server/requests/query/summary_rules.h"
 #include "server/requests/sets/set_sentences.h"
 #include "server/requests/values/value_check_rules.h"
@@ -9,8 +10,6 @@
 #include "shared/api/change_text.h"
 #include "shared/api/generated_text.h"
 #include "shared/api/later_text.h"
-#include "shared/api/provider_types.h"
-#include "shared/api/store_rules.h"
 #include "shared/core/person_text.h"
 #include "shared/core/wording.h"
 
@@ -192,38 +191,6 @@ std::vector<api::DecisionDetail> sharedDetails(const DecisionFacts &facts, core:
     return shared;
 }
 
-/// Returns the request's kind as a noun and a suffix, so that the noun can be pluralized.
-std::pair<QString, QString> kindOf(const AccessRequest &request)
-{
-    if (request.deletesOrRestores())
-        return {nounOfPatch(request), {}};
-    if (request.undoesId)
-        return {u"undo"_s, {}};
-    if (api::isWholeValue(request.targetProviderConfig))
-        return {u"replacement"_s, u" of a whole secret"_s};
-    if (request.isPatch())
-        return {request.removedKeys.isEmpty() ? u"change"_s : u"removal"_s, {}};
-    if (api::createsDatabaseUser(request))
-        return {u"database user"_s, {}};
-    const bool readsAllKeys =
-        request.targetKeys.isEmpty() && !api::factsOf(request.targetProviderType).hasValueKey;
-    const QString keys = readsAllKeys ? u" of all keys"_s : QString();
-    return {u"read"_s, request.accessSeconds ? keys + u" with timed access"_s : keys};
-}
-
-/// Counts each kind of request, so that an unusual one can't hide in a long list. Returns an empty
-/// string if they're all of one kind.
-QString totalText(const DecisionFacts &facts)
-{
-    std::map<std::pair<QString, QString>, int> counts;
-    for (const Candidate &candidate : facts.decidable())
-        ++counts[kindOf(candidate.request)];
-    QStringList sums;
-    for (const auto &[kind, count] : counts)
-        sums.append(countText(count, kind.first) + kind.second);
-    return sums.size() < 2 ? QString() : u"Total: %1."_s.arg(sums.join(u", "_s));
-}
-
 /// Says which values were checked, because an unchecked one would look like one without problems.
 QString valueChecksText(const DecisionFacts &facts)
 {
@@ -277,8 +244,13 @@ void addSentences(api::DecisionPreview &preview, const DecisionFacts &facts, cor
     preview.effectText = effectOf(facts, now);
     preview.partialEffectText = partialEffectOf(facts);
     preview.details = sharedDetails(facts, now);
+    // Count the kinds if they differ, so that an unusual one can't hide in a long list.
+    const QStringList kinds =
+        countKinds(facts.decidable() | std::views::transform(&Candidate::request) |
+                   std::ranges::to<std::vector<api::AccessRequest>>());
     preview.notes = {
-        totalText(facts), facts.endsRequests() ? QString() : valueChecksText(facts),
+        kinds.size() > 1 ? u"Total: %1."_s.arg(kinds.join(u", "_s)) : QString(),
+        facts.endsRequests() ? QString() : valueChecksText(facts),
         counted(
             facts.unusualCount,
             u"%1 other request from this person needs a closer look, so review it on its own."_s,

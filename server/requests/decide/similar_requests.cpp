@@ -1,8 +1,39 @@
 #include "server/requests/decide/similar_requests.h"
 
+#include "server/platform/common/sentence_text.h"
+#include "server/requests/query/summary_rules.h"
+#include "shared/api/access_text.h"
+#include "shared/api/provider_types.h"
+#include "shared/api/store_rules.h"
+
+#include <algorithm>
+
 namespace sb::domain {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Returns a noun and a suffix, so that the noun can be pluralized.
+std::pair<QString, QString> kindOf(const api::AccessRequest &request)
+{
+    if (request.deletesOrRestores())
+        return {nounOfPatch(request), {}};
+    if (request.undoesId)
+        return {u"undo"_s, {}};
+    if (api::isWholeValue(request.targetProviderConfig))
+        return {u"replacement"_s, u" of a whole secret"_s};
+    if (request.isPatch())
+        return {request.removedKeys.isEmpty() ? u"change"_s : u"removal"_s, {}};
+    if (api::createsDatabaseUser(request))
+        return {u"database user"_s, {}};
+    const bool readsAllKeys =
+        request.targetKeys.isEmpty() && !api::factsOf(request.targetProviderType).hasValueKey;
+    const QString keys = readsAllKeys ? u" of all keys"_s : QString();
+    return {u"read"_s, request.accessSeconds ? keys + u" with timed access"_s : keys};
+}
+
+} // namespace
 
 QString whyNotSimilar(const api::AccessRequest &first, const api::AccessRequest &request)
 {
@@ -37,6 +68,18 @@ QString similarityKeyOf(const api::AccessRequest &request)
     return u"%1/%2/%3"_s.arg(request.requesterId.toString(QUuid::WithoutBraces),
                              request.projectId.value_or(QUuid()).toString(QUuid::WithoutBraces),
                              request.environment.value_or(QString()));
+}
+
+QStringList countKinds(const std::vector<api::AccessRequest> &requests)
+{
+    QStringList sums;
+    for (const api::AccessRequest &request : requests) {
+        const auto kind = kindOf(request);
+        sums.append(countText(std::ranges::count(requests, kind, kindOf), kind.first) +
+                    kind.second);
+    }
+    sums.removeDuplicates();
+    return sums;
 }
 
 } // namespace sb::domain

@@ -16,4 +16,7 @@ namespace sb::domain {
 /// It's empty for a member of a set, and for a request that must be decided on its own.
 [[nodiscard]] QString similarityKeyOf(const api::AccessRequest &request);
 
+/// Returns a count of each kind of request, such as `9 changes` and `1 read of all keys`.
+[[nodiscard]] QStringList countKinds(const std::vector<api::AccessRequest> &requests);
+
 } // namespace sb::domain

@@ -82,7 +82,7 @@ class TestSbctlDecisionLoop : public QObject
     static QJsonObject updateOf(const QJsonArray &items, const QJsonArray &concerns = {})
     {
         return with(previewOf(items, concerns),
-                    {{u"token"_s, u"new"_s}, {u"news_text"_s, u"There is news."_s}});
+                    {{u"token"_s, u"new"_s}, {u"update_text"_s, u"There is news."_s}});
     }
 
     /// With `update`, the server refuses the token of `preview`, and has `update` for those who

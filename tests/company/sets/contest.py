@@ -103,7 +103,7 @@ class Contest:
     def preview_again(self, call):
         """Returns the preview that a client shows after a decision has found something new."""
         preview = self.preview(call.person, call.body["action"], call.body["request_ids"], seen=call.body["seen"])
-        self.check(preview.get("news_text"), "If a decision is refused because of something new, the next preview says what it is.")
+        self.check(preview.get("update_text"), "If a decision is refused because of something new, the next preview says what it is.")
         return preview
 
     def attempt(self, call, server):

@@ -1,4 +1,3 @@
-sb_add_test(tst_alike_requests LIBS sb_api)
 sb_add_test(tst_job_payload LIBS sb_api)
 sb_add_test(tst_later_text LIBS sb_api)
 sb_add_test(tst_object_json LIBS sb_api)

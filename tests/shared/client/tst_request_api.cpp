@@ -195,13 +195,11 @@ void TestRequestApi::refusedVoteIsNotResent()
 {
     Fixture fixture([](const ScriptedRequest &) {
         return ScriptedResponse{.status = 400,
-                                .body =
-                                    R"({"error":"invalid_field","message":"no",)"
-                                    R"("errors":[{"pointer":"/seen_warnings","detail":"no"}]})"};
+                                .body = R"({"error":"invalid_field","message":"no",)"
+                                        R"("errors":[{"pointer":"/seen","detail":"no"}]})"};
     });
-    const auto vote = client::await<api::AccessRequest>([&](QObject *context, auto callback) {
-        fixture.requests.approve(QUuid::createUuid(), {.seenWarnings = QStringList()}, u"key"_s,
-                                 context, callback);
+    const auto vote = client::await<Page<api::AccessRequest>>([&](QObject *context, auto callback) {
+        fixture.requests.decide({.seen = u"token"_s}, u"key"_s, context, callback);
     });
     QVERIFY(!vote);
     QCOMPARE(fixture.server.requests().size(), std::size_t(1));

@@ -78,7 +78,7 @@ private Q_SLOTS:
         QCOMPARE(m_broker->preview({id}, toDo(u"reject"_s))[u"concerns"], QJsonArray());
     }
 
-    void correctingOrResubmittingKeepsWhatWasSaid()
+    void correctingOrResubmittingKeepsComments()
     {
         const QString rejected = m_broker->submitId(changeOf(u"app/db"_s));
         QCOMPARE(m_broker->reject(rejected, colleague).status, 200);
@@ -202,7 +202,7 @@ private Q_SLOTS:
                  QStringList());
     }
 
-    void secondApproverFromTheSameRoleIsToldThatTheVoteWontCount()
+    void effectShowsThatSecondVoteFromSameRoleWontCount()
     {
         const QStringList ids = m_broker->submitSet(twoSecrets);
         m_broker->sql(
@@ -266,17 +266,17 @@ private Q_SLOTS:
         for (int number = 0; number < 50; ++number)
             refs.append(u"app/%1"_s.arg(number));
         const QString rejected = m_broker->submitSet(refs).first();
-        QStringList said;
+        QStringList quotes;
         for (int number = 0; number < 6; ++number)
-            m_broker->comment(rejected, colleague, said.emplace_back(u"No %1"_s.arg(number)));
+            m_broker->comment(rejected, colleague, quotes.emplace_back(u"No %1"_s.arg(number)));
         QCOMPARE(m_broker->reject(rejected, colleague).status, 200);
-        QCOMPARE(quotesOf(m_broker->submitSet(refs).first()), said << u"wrong release"_s);
+        QCOMPARE(quotesOf(m_broker->submitSet(refs).first()), quotes << u"wrong release"_s);
     }
 
     void previewAsksAnAgentForUnknownKeys()
     {
         const QString id = m_broker->submitId(changeOf(u"app/unknown"_s));
-        m_broker->sql("DELETE FROM sync_jobs");
+        const test::PlayedAgent inspector(*m_broker, test::servedVault(u"eu"_s, u"secret"_s));
         QCOMPARE(m_broker->preview({id})[u"is_refreshing"], true);
         QCOMPARE(m_broker->count("sync_jobs"), 1);
     }

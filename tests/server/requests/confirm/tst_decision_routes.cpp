@@ -68,8 +68,8 @@ private Q_SLOTS:
             again.insert(u"action"_s, action);
             shown = m_broker->preview(ids, again, who);
             QCOMPARE(ofConcerns(shown, u"quote"_s, u"is_new"_s), QStringList{text});
-            QCOMPARE(itemIds(shown, u"has_news"_s), QStringList{ids.last()});
-            QVERIFY(shown[u"news_text"].toString().endsWith(u" has a new comment."));
+            QCOMPARE(itemIds(shown, u"has_update"_s), QStringList{ids.last()});
+            QVERIFY(shown[u"update_text"].toString().endsWith(u" has a new comment."));
         }
         QCOMPARE(m_broker->count("approvals") + m_broker->count("emergencies"), 0);
         const Reply done = m_broker->decide(action, ids, who, seeing(shown));
@@ -78,7 +78,7 @@ private Q_SLOTS:
         QCOMPARE(m_broker->jobCount(), count);
     }
 
-    void ownCommentAndClearedWarningAreNotNews()
+    void ownCommentAndClearedWarningAreNotNew()
     {
         const QStringList ids = m_broker->submitEach({u"dev/a"_s, u"dev/b"_s, u"dev/a"_s});
         const QJsonObject shown = m_broker->preview(ids.first(2));
@@ -94,19 +94,19 @@ private Q_SLOTS:
     {
         const QStringList ids = m_broker->submitSet({u"strict/a"_s, u"strict/b"_s, u"strict/c"_s});
         QJsonObject shown = m_broker->preview(ids);
-        const auto newsAfterRefusal = [&] {
+        const auto updateAfterRefusal = [&] {
             if (!isUnseen(approve(ids.first(2), seeing(shown))))
                 return u"not refused"_s;
             shown = m_broker->preview(ids, seeing(shown));
-            return shown[u"news_text"].toString();
+            return shown[u"update_text"].toString();
         };
         QCOMPARE(m_broker->vote(ids[2], colleague).status, 200);
-        QCOMPARE(newsAfterRefusal(), u"The approvals have changed."_s);
+        QCOMPARE(updateAfterRefusal(), u"The approvals have changed."_s);
         m_broker->submitId(changeOf(u"strict/c"_s));
-        QCOMPARE(newsAfterRefusal(), u"This set has a new warning."_s);
+        QCOMPARE(updateAfterRefusal(), u"This set has a new warning."_s);
         const QString corrected =
             m_broker->submitId(changeOf(u"strict/b"_s, {{u"corrects_id"_s, ids[1]}}));
-        QCOMPARE(newsAfterRefusal(), u"The requester has corrected a request."_s);
+        QCOMPARE(updateAfterRefusal(), u"The requester has corrected a request."_s);
         QVERIFY(!itemIds(shown).contains(ids[1]));
         QCOMPARE(approve(ids.first(2), seeing(shown)).error(), u"not_pending"_s);
         QVERIFY(itemIds(shown, u"needs_opt_in"_s).contains(corrected));
@@ -130,7 +130,7 @@ private Q_SLOTS:
         QVERIFY(isUnseen(approve({id}, seeing(shown))));
     }
 
-    void rejectionAndWithdrawalAreNeverRefusedForNews()
+    void rejectionAndWithdrawalAreNeverRefusedForUpdates()
     {
         for (const auto &[action, who] :
              {std::pair(u"reject"_s, approver), {u"withdraw"_s, developer}}) {
