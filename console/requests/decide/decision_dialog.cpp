@@ -276,6 +276,8 @@ void DecisionDialog::takePreview(api::DecisionPreview preview)
         pause();
     }
     showPreview(preview);
+    // Lay out a long list now, so that this doesn't use up the user's time to read it.
+    finishLayoutsIn(*this);
     if (std::ranges::none_of(preview.items, &DecisionItem::isDecidable))
         return showClosed();
     if (before == State::Refused)

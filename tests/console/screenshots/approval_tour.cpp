@@ -149,6 +149,7 @@ public:
         shootAndClose(form->objectName(), u"edit-workflow-absence"_s);
         auto *grants = m_fixture.page<console::ObjectPage>(u"roles"_s);
         chooseRow(grants, u"on-call"_s);
+        Photographer::settle();
         press(grants, u"setGrantEnd"_s);
         form = m_fixture.dialog<console::FormDialog>();
         typeInto(form, u"ends_at"_s, u"14d"_s);
