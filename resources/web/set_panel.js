@@ -79,8 +79,7 @@ export function setPanel() {
 
       const failures = members.map(failureText).filter(Boolean);
       const countOf = (/** @type {string} */ text) => failures.filter((each) => each === text).length;
-      // Failures come first, because a long list scrolls.
-      update(list, ...[...members.filter(failureText), ...members.filter((each) => !failureText(each))]
+      update(list, ...members
         .map((each) => memberItem(each, members, each.id === request.id, countOf(failureText(each)) === 1 ? failureText(each) : '')));
       const otherComments = whole.concerns.filter((each) => each.kind === 'comment' && each.level !== 'info' && !each.request_ids.includes(request.id));
       update(below, hidden > 0 && h('p', {class: 'hint'}, `This set has ${counted(hidden, 'more secret')} that you don't have permission to view.`),

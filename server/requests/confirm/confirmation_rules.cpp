@@ -124,6 +124,12 @@ bool needsOptIn(const AccessRequest &request, Weight weight)
     return weight >= (toleratesWarnings ? Weight::ValueProblem : Weight::Warning);
 }
 
+bool hasFailed(const AccessRequest &request)
+{
+    return request.status == RequestStatus::Failed || !request.outcome.isEmpty() ||
+           !request.rolloutFailure.isEmpty();
+}
+
 std::vector<api::DecisionItem> itemsOf(const DecisionFacts &facts,
                                        const std::vector<Concern> &concerns,
                                        const std::vector<SharedConcern> &shared,
@@ -131,7 +137,7 @@ std::vector<api::DecisionItem> itemsOf(const DecisionFacts &facts,
 {
     const bool hasChoice = facts.decidableCount() > 1 && !facts.isAllOrNone() &&
                            facts.action != DecisionAction::Review;
-    std::multimap<std::pair<int, bool>, api::DecisionItem> sorted;
+    std::multimap<std::tuple<bool, int, bool>, api::DecisionItem> sorted;
     for (const Candidate &candidate : facts.candidates) {
         const AccessRequest &request = candidate.request;
         const Weight weight = ownWeightOf(request.id, shared);
@@ -140,7 +146,7 @@ std::vector<api::DecisionItem> itemsOf(const DecisionFacts &facts,
             return concern.requestId == request.id && isUnseen(concern, *seen);
         };
         sorted.emplace(
-            std::pair(-std::to_underlying(weight), !candidate.isDecidable()),
+            std::tuple(!hasFailed(request), -std::to_underlying(weight), !candidate.isDecidable()),
             api::DecisionItem{.request = request,
                               .whyNot = candidate.whyNot,
                               .needsOptIn = hasChoice && candidate.isDecidable() &&

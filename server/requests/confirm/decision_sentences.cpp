@@ -11,6 +11,7 @@
 #include "shared/api/generated_text.h"
 #include "shared/api/later_text.h"
 #include "shared/core/person_text.h"
+#include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
 
 #include <algorithm>
@@ -126,10 +127,15 @@ QString partialEffectOf(const DecisionFacts &facts)
 {
     if (facts.decidableCount() < 2 || facts.isAllOrNone())
         return {};
+    if (facts.action == DecisionAction::Review || facts.action == DecisionAction::Withdraw)
+        return u"The requests that you leave out will stay as they are."_s;
     const QString rest = u"The requests that you leave out will keep waiting."_s;
-    return facts.isAboutSetOfChanges() && facts.action == DecisionAction::Approve
+    if (facts.action == DecisionAction::Reject)
+        return rest;
+    return facts.isAboutSetOfChanges()
                ? QString(rest + u' ' + holdText(facts.set().value()))
-               : rest;
+               : QString(u"An agent will run each selected request once it's fully approved. "_s +
+                         rest);
 }
 
 QString scheduleText(const AccessRequest &request, core::Timestamp now)
@@ -264,12 +270,16 @@ QString subjectText(const DecisionFacts &facts, const QList<QUuid> &requestIds)
 {
     if (requestIds.size() == std::ssize(facts.candidates))
         return {};
+    const auto nameOf = [](const Candidate &one) { return one.request.shownName(); };
     QStringList names;
-    for (const Candidate &candidate : facts.candidates) {
-        if (requestIds.contains(candidate.request.id))
-            names.append(candidate.request.shownName());
+    for (const Candidate &one : facts.candidates) {
+        if (!requestIds.contains(one.request.id))
+            continue;
+        // Similar requests can be for the same secret.
+        names.append(std::ranges::count(facts.candidates, nameOf(one), nameOf) == 1
+                         ? nameOf(one)
+                         : u"%1 (%2)"_s.arg(nameOf(one), core::toText(one.request.id).first(8)));
     }
-    names.removeDuplicates();
     return u"For "_s + shortList(names);
 }
 

@@ -274,7 +274,8 @@ Result<api::DecisionPreview> DecisionService::preview(const domain::CallContext 
             return notVisible(u"request");
         for (Candidate &one : facts.candidates) {
             const bool lacksKeys = !one.request.keyChanges || !one.request.keyChanges->knownAt;
-            if (facts.candidates.size() == 1 || (lacksKeys && !one.request.set))
+            if (facts.candidates.size() == 1 || one.request.correctsId ||
+                (lacksKeys && !one.request.set))
                 m_query.addContext(tx, call, one.request);
         }
         if (const auto project = facts.first().projectId;

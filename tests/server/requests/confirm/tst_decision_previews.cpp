@@ -160,6 +160,18 @@ private Q_SLOTS:
         QVERIFY(!test::jsonText(own).contains("value_checks"));
     }
 
+    void failedMemberComesFirstAndCorrectedOneListsItsChanges()
+    {
+        const QStringList ids = m_broker->submitSet(threeSecrets);
+        const QString corrected =
+            m_broker->submitId(changeOf(threeSecrets[1], {{u"corrects_id"_s, ids[1]}}));
+        const QJsonValue detail = m_broker->preview({ids[0]}).value(u"details").toArray().last();
+        QCOMPARE(detail[u"subject"], u"For app/b"_s);
+        QCOMPARE(detail[u"text"], m_broker->request(corrected).value(u"correction")[u"changes"][0]);
+        m_broker->update(ids[2], "status = 'failed'");
+        QCOMPARE(itemIds(m_broker->preview({ids[0]})), (QStringList{ids[2], ids[0], corrected}));
+    }
+
     void warningNeedsOptInOnlyWhereItMayBeProduction()
     {
         for (const QString &folder : {u"dev/"_s, u"prod/"_s, u"app/"_s}) {
