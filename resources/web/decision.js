@@ -98,16 +98,19 @@ export async function decide(action, ids, {isAlone = false, note} = {}) {
     if (submit) setText(submit, count > 0 ? label(count) : 'Nothing selected');
   }
 
-  /** @param {DecisionPreview} preview */
-  function show(preview) {
+  /**
+   * @param {DecisionPreview} preview
+   * @param {string} seen The token that background refreshes compare with, so that whatever is marked as new stays marked.
+   */
+  function show(preview, seen) {
     view.draw(preview);
     const current = round;
     const isCurrent = () => round === current && view.element.isConnected;
     if (!preview.is_refreshing) return;
     setTimeout(async () => {
       // If loading fails, the dialog keeps what it has. Confirming then reports the error.
-      const now = isCurrent() && await load(token).catch(() => preview);
-      if (now && isCurrent()) show(now);
+      const now = isCurrent() && await load(seen).catch(() => preview);
+      if (now && isCurrent()) show(now, seen);
     }, 1000);
   }
 
@@ -119,7 +122,7 @@ export async function decide(action, ids, {isAlone = false, note} = {}) {
   async function explain(error, sent) {
     const now = await load(token);
     if (!now) return;
-    show(now);
+    show(now, token);
     if (refusalText(now)) throw new Error(`This is no longer possible. ${refusalText(now)}`);
     const lost = sent.filter((id) => !now.items.some((item) => item.request.id === id && !item.why_not)).length;
     const isOutdated = error.code === 'precondition_failed' && error.names('/seen');
@@ -150,7 +153,7 @@ export async function decide(action, ids, {isAlone = false, note} = {}) {
   }
 
   const entry = textField && (isSingle || !textField.missing ? field : pinnedField)(textField.label, text, textField.hint(firstRequest));
-  show(first);
+  show(first, token);
   const closed = ask({...words, submit: label(1), fields: [note && h('p', {}, note), view.element, entry], action: send});
   drawButton();
   await closed;

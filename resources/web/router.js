@@ -90,7 +90,7 @@ function show() {
   window.dispatchEvent(new Event('pagechange'));
 }
 
-export async function mayLeave() {
+async function mayLeave() {
   const loss = page?.loss?.();
   return !loss || ask({title: 'Leave this page?', fields: [h('p', {}, loss)], submit: 'Leave page', cancel: 'Stay', isDangerous: true});
 }

@@ -1,5 +1,5 @@
 // Sets: requests for several secrets that are decided together. docs/reference/sets.md has the rules.
-import {get, inspect} from './api.js';
+import {inspect} from './api.js';
 import {tag} from './dom.js';
 import {projectName} from './project_names.js';
 import {hasFailedRollout, reviewText, statusName, withLocalTimes} from './request_text.js';
@@ -7,13 +7,6 @@ import {visible} from './words.js';
 
 /** From shared/api/request_set.h. One decision covers at most this many requests, too. */
 export const maxSetSize = 50;
-
-/**
- * Returns the current members that the user can see, oldest first.
- * @param {string} id The set's ID.
- * @returns {Promise<SetMember[]>}
- */
-export const loadMembers = async (id) => (await get('requests', {set_id: id, limit: String(maxSetSize), with_summary: 'true'})).reverse();
 
 /**
  * Loads what a set's page shows. A preview has it all, with the most serious members first, even for a user who can't decide anything.

@@ -84,7 +84,6 @@ interface GroupVotes {
   min_approvers: number;
   role_name?: string;
   is_open: boolean;
-  includes_caller: boolean;
   approvers: string[];
   has_more_approvers: boolean;
 }
@@ -109,8 +108,6 @@ interface RequestComment {
 }
 
 interface Emergency {
-  user_name: string;
-  user_email: string;
   reason: string;
   reviewed_at?: string;
   reviewers?: string[];
@@ -230,7 +227,6 @@ interface AccessRequest extends Warned {
   target_scope: {project_id: string; environment: string; environment_type?: string};
   location: SecretLocation;
   secret_name: string;
-  updated_at: string;
   secret_id?: string;
   may_see_secret?: boolean;
   key_changes?: KeyChanges;
@@ -355,7 +351,6 @@ interface KnownSecret {
   changed_at?: string;
   may_be_older?: boolean;
   due_at?: string;
-  may_be_due_earlier?: boolean;
   changed_outside_at?: string;
   matching_keys?: string[];
   project_id?: string;
@@ -402,7 +397,6 @@ interface SecretDetails {
   changed_at?: string;
   changed_text?: string;
   due_at?: string;
-  may_be_due_earlier?: boolean;
   due_source: string;
   due_text?: string;
   changed_outside_at?: string;

@@ -9,7 +9,7 @@ import {productionTag, secretText} from './request_text.js';
 import {addressOf, navigate} from './router.js';
 import {me} from './session.js';
 import {checkSet, refusedMemberOf, setSubmitter} from './set_submission.js';
-import {isSetOpen, loadMembers, sharedPlace} from './sets.js';
+import {isSetOpen, loadWholeSet, sharedPlace} from './sets.js';
 import {counted, visible} from './words.js';
 
 const changedSince = 'Someone has changed the secret since then. The undo may overwrite newer values for these keys.';
@@ -123,7 +123,7 @@ export async function undoSet(members, chosen) {
   }, {class: 'quiet'}));
   if (undoable.length === 0) {
     await ask({title: 'Cannot undo this set right now', submit: 'OK', cancel: '', fields: [...leftOut, alternative]});
-    return false;
+    return;
   }
   const justification = h('textarea', {name: 'justification', rows: 2, maxlength: 4000});
   const faults = undoable.map(faultLine);
@@ -171,7 +171,6 @@ export async function undoSet(members, chosen) {
     madeId = made[made.length - 1].id;
   }});
   if (madeId) await navigate(`requests/${madeId}`);
-  return Boolean(madeId);
 }
 
 /**
@@ -179,6 +178,6 @@ export async function undoSet(members, chosen) {
  * @param {AccessRequest} change
  */
 export async function undo(change) {
-  const members = change.set ? await loadMembers(change.set.id) : [];
+  const members = change.set ? (await loadWholeSet(/** @type {SetMember} */ (change))).members : [];
   await (canUndoSet(members) ? undoSet(members, change) : undoOnly(change));
 }

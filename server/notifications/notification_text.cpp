@@ -57,9 +57,9 @@ bool isAboutOneSet(const Notification &notification)
            });
 }
 
-/// Returns the query string for the page that shows all requests of a burst as one batch, or an
-/// empty string if they must be decided one by one.
-QString queryOfBatch(const Notification &notification)
+/// Returns the query string for the page of similar requests (resources/web/similar_page.js), or an
+/// empty string if the requests must be decided one by one.
+QString queryOfSimilar(const Notification &notification)
 {
     const domain::NotifiedRequest &first = notification.requests.at(0);
     const auto isSimilar = [&](const api::AccessRequest &request) {
@@ -68,7 +68,7 @@ QString queryOfBatch(const Notification &notification)
     if (!domain::asksForDecision(notification.event) || notification.moreCount > 0 ||
         !std::ranges::all_of(notification.requests, isSimilar))
         return {};
-    return u"?alike=%1&project=%2&environment=%3"_s.arg(
+    return u"?similar=%1&project=%2&environment=%3"_s.arg(
         core::toText(first.requesterId), core::toText(first.projectId.value()),
         QString::fromLatin1(QUrl::toPercentEncoding(first.environment.value())));
 }
@@ -92,7 +92,7 @@ Line linkOf(const Notification &notification, const OwnAddresses &own)
     if (isAboutOneSet(notification))
         return {u"Open set"_s, api::requestUrl(own.pages, notification.requests.at(0).id)};
     if (notification.requests.size() > 1) {
-        const QString query = areOwn ? u"?view=mine"_s : queryOfBatch(notification);
+        const QString query = areOwn ? u"?view=mine"_s : queryOfSimilar(notification);
         return {u"Open requests"_s, start.isEmpty() ? start : QString(start + query)};
     }
     return {u"Open request"_s, api::requestUrl(own.pages, notification.requests.at(0).id)};

@@ -414,10 +414,10 @@ QHash<QUuid, OpenedRequest> requests::openMany(Transaction &tx, const QSet<QUuid
 
 QHash<QUuid, OpenedRequest> requests::openWithVotes(Transaction &tx, const QSet<QUuid> &ids)
 {
-    static const QString openRequests =
-        openManyStatement({quorumColumn, u"r.key_results"_s, votesColumn, voteGroupsColumn,
-                           secret_names::column(u"r.store_id"_s)},
-                          RequestExtras::ForSet);
+    static const QString openRequests = openManyStatement(
+        {quorumColumn, u"r.key_results"_s, votesColumn, voteGroupsColumn,
+         hasFailedRollout + u" AS rollout_failed"_s, secret_names::column(u"r.store_id"_s)},
+        RequestExtras::ForSet);
 
     QHash<QUuid, OpenedRequest> found;
     const auto rows = tx.query(openRequests, {{"ids", arrayOf(ids)}});
@@ -429,6 +429,7 @@ QHash<QUuid, OpenedRequest> requests::openWithVotes(Transaction &tx, const QSet<
         addQuorum(row, request);
         readColumn(row, "key_results"_L1, request.keyChanges);
         addGroupedVotes(row, request);
+        addRolloutFailure(row, request);
     }
     return found;
 }

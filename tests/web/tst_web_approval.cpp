@@ -104,6 +104,24 @@ class TestWebApproval : public QObject
         QVERIFY(test::waitUntil([&] { return statusOf(id) == "executed"_L1; }));
     }
 
+    void failRollout(const QString &id)
+    {
+        broker().sql(R"(
+            WITH endpoint AS (
+                INSERT INTO argocd_endpoints (id, name, base_url, token_ciphertext, token_kms_key_id, enabled)
+                VALUES (gen_random_uuid(), gen_random_uuid(), 'https://argo.example.org', '', '', false) RETURNING id)
+            INSERT INTO gitops_observations
+                (request_id, argocd_endpoint_id, application_name, polling_state, timeout_at, terminal_at)
+            SELECT ')" +
+                     id.toLatin1() +
+                     R"(', id, 'mailer-app', 'failed', now(), now() FROM endpoint;
+            INSERT INTO audit_events (actor, action, resource, status, correlation_id, metadata)
+            VALUES ('system', 'request.gitops_observation_finished', 'request:)" +
+                     id.toLatin1() +
+                     R"(', 'failure', gen_random_uuid(),
+                    '{"application_name":"mailer-app","polling_state":"failed"}'))");
+    }
+
     int votesOn(const QString &id)
     {
         return broker().count("approvals WHERE request_id = '" + id.toLatin1() + "'");
@@ -301,6 +319,29 @@ private Q_SLOTS:
         QTRY_COMPARE(votesOn(id), 1);
     }
 
+    void newWarningStaysMarkedAfterABackgroundReload()
+    {
+        const QString ref = addSecrets(u"marked"_s, 1).front();
+        test::Visitor &person = visit(u"/requests/"_s + change(ref));
+        openDialog(u"Approve…"_s);
+        person.expect(u"(window.previews = 0, window.changePreview = (preview) => "
+                      u"({...preview, is_refreshing: ++previews < 3}))"_s);
+        confirmWhileAWarningArrives(u"Approve"_s, ref);
+        person.expect(u"previews === 3 && !front.querySelector('[aria-busy=true]')"_s);
+        person.expect(u"all('.remark.bad .tag.accent').length === 1"_s);
+    }
+
+    /// tst_notification_text checks that emails have a link of this form.
+    void linkInAnEmailOpensSimilarRequests()
+    {
+        const QByteArray id = submitSimilar(u"mailed"_s).front().toLatin1();
+        const QString query = broker().value(
+            "SELECT format('?similar=%s&project=%s&environment=%s', requester_id, project_id, "
+            "environment) FROM access_requests WHERE id = '" +
+            id + "'");
+        visit(u'/' + query).see(u"wants to change 3 secrets in shop/staging."_s);
+    }
+
     void secondTapDoesNotApprovePastANewComment_data()
     {
         QTest::addColumn<QString>("opener");
@@ -494,20 +535,7 @@ private Q_SLOTS:
         test::Visitor &person = visit(u"/requests/"_s + id, u"dora"_s);
         person.expect(
             u"all('.title .tag.good, .note.good, .row[aria-current] .tag.good').length === 3"_s);
-        broker().sql(R"(
-            WITH endpoint AS (
-                INSERT INTO argocd_endpoints (id, name, base_url, token_ciphertext, token_kms_key_id, enabled)
-                VALUES (gen_random_uuid(), 'argo', 'https://argo.example.org', '', '', false) RETURNING id)
-            INSERT INTO gitops_observations
-                (request_id, argocd_endpoint_id, application_name, polling_state, timeout_at, terminal_at)
-            SELECT ')" +
-                     id.toLatin1() +
-                     R"(', id, 'mailer-app', 'failed', now(), now() FROM endpoint;
-            INSERT INTO audit_events (actor, action, resource, status, correlation_id, metadata)
-            VALUES ('system', 'request.gitops_observation_finished', 'request:)" +
-                     id.toLatin1() +
-                     R"(', 'failure', gen_random_uuid(),
-                    '{"application_name":"mailer-app","polling_state":"failed"}'))");
+        failRollout(id);
         const QString failure = broker()
                                     .get(u"/api/v1/requests/"_s + id, u"approver"_s)
                                     .object()["rollout_failure"_L1]
@@ -520,6 +548,20 @@ private Q_SLOTS:
             u"all('.title .tag.bad, .request > .note.bad[role=status], .row[aria-current] .tag.bad').length === 3"_s);
         visit(u"/requests/"_s + id).see(failure);
         person.checkLayout(u"failed-rollout"_s);
+    }
+
+    void failedRolloutComesFirstOnItsSetsPage()
+    {
+        const QStringList ids = m_fixture->submitSet(addSecrets(u"rolled"_s, 2), oneValue);
+        for (const QString &id : ids)
+            m_fixture->post(id, u"approve"_s, u"carla"_s);
+        for (const QString &id : ids)
+            QVERIFY(test::waitUntil([&] { return statusOf(id) == "executed"_L1; }));
+        failRollout(ids.back());
+        test::Visitor &person = visit(u"/requests/"_s + ids.front());
+        person.expect(u"all('.members li:first-child .fault')[0].innerText.includes('Argo CD')"_s);
+        person.expect(
+            u"all('.members .fault').length === 1 && all('.whole-set > .note.bad').length === 1"_s);
     }
 
     void correctionShowsChangesAndEarlierComments()

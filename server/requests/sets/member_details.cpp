@@ -119,7 +119,6 @@ void RequestQuery::addContext(storage::Transaction &tx, const domain::CallContex
     request.keyChanges = whole->keyChanges;
     request.undone = whole->undone;
     request.databaseUsers = whole->databaseUsers;
-    request.rolloutFailure = whole->rolloutFailure;
 }
 
 } // namespace sb::services

@@ -248,7 +248,7 @@ private Q_SLOTS:
             notify::mailTextOf(notification, withPages)
                 .contains(
                     start +
-                    u"?alike=22222222-2222-4222-8222-222222222222&project=11111111-1111-4111-8111-111111111111&environment=q%26a\n"_s));
+                    u"?similar=22222222-2222-4222-8222-222222222222&project=11111111-1111-4111-8111-111111111111&environment=q%26a\n"_s));
         notification.requests[1].environmentType = api::EnvironmentType::Prod;
         QVERIFY(notify::mailTextOf(notification, withPages).contains(start + u'\n'));
     }
