@@ -29,6 +29,8 @@ constexpr int newestRequests = 500;
 /// Ordinary words can look like a database user's name, so this limit keeps them from triggering a
 /// search of the whole history.
 constexpr int maxSearchPages = 3;
+/// sbctl shows IDs shortened to this length.
+constexpr qsizetype shortIdSize = 8;
 constexpr std::chrono::milliseconds searchPause(150);
 
 struct NamedKind
@@ -71,6 +73,23 @@ bool mayBeDatabaseUser(const QString &words)
     return words.contains(name) && !core::uuidFromText(words);
 }
 
+/// A whole ID doesn't count, because it can be opened without a search.
+bool mayBeShortId(const QString &words)
+{
+    return words.size() >= shortIdSize && core::uuidsBeginningWith(words) &&
+           !core::uuidFromText(words);
+}
+
+bool hasIdPrefix(const api::AccessRequest &request, const QString &words)
+{
+    return core::toText(request.id).startsWith(words, Qt::CaseInsensitive);
+}
+
+bool needsServerSearch(const QString &words)
+{
+    return mayBeShortId(words) || mayBeDatabaseUser(words);
+}
+
 } // namespace
 
 ObjectSearch::ObjectSearch(Session &session, MainWindow &window, CommandPalette &palette)
@@ -80,8 +99,8 @@ ObjectSearch::ObjectSearch(Session &session, MainWindow &window, CommandPalette 
     m_typing.setInterval(searchPause);
     connect(&palette, &CommandPalette::wordsChanged, this, &ObjectSearch::follow);
     connect(&m_typing, &QTimer::timeout, this, [this] {
-        if (mayBeDatabaseUser(m_palette.words()))
-            fetchRequestsOfDatabaseUser({}, maxSearchPages);
+        if (needsServerSearch(m_palette.words()))
+            searchRequests({}, maxSearchPages);
         if (m_window.pageInfo(u"secrets"_s))
             fetchSecrets();
     });
@@ -92,10 +111,10 @@ void ObjectSearch::follow()
 {
     if (!std::exchange(m_hasLists, true))
         fetchLists();
-    m_databaseUserCall.cancel();
-    m_requestsOfDatabaseUser.clear();
+    m_searchCall.cancel();
+    m_foundRequests.clear();
     m_skippedOlderRequests = false;
-    if (m_window.pageInfo(u"secrets"_s) || mayBeDatabaseUser(m_palette.words()))
+    if (m_window.pageInfo(u"secrets"_s) || needsServerSearch(m_palette.words()))
         m_typing.start();
     offer();
 }
@@ -134,31 +153,32 @@ void ObjectSearch::fetchSecrets()
         });
 }
 
-void ObjectSearch::fetchRequestsOfDatabaseUser(const QString &cursor, int pagesLeft)
+void ObjectSearch::searchRequests(const QString &cursor, int pagesLeft)
 {
-    client::RequestFilter filter{.type = u"read"_s};
+    client::RequestFilter filter{.type = mayBeShortId(m_palette.words()) ? QString() : u"read"_s};
     filter.search = m_palette.words();
     m_session.requests().list(
-        filter, {.limit = maxOfOneKind, .cursor = cursor}, m_databaseUserCall,
+        filter, {.limit = maxOfOneKind, .cursor = cursor}, m_searchCall,
         [this, pagesLeft](auto response) {
             if (!response) {
                 if (response.error().kind != client::ApiError::Kind::Cancelled)
                     m_problem = problemText(response.error());
                 return offer();
             }
-            m_requestsOfDatabaseUser = std::move(response->items);
-            // Keep only the requests that matched by their database user. Any other match is
-            // covered by the local search of the newest requests.
-            std::erase_if(m_requestsOfDatabaseUser, [this](const api::AccessRequest &request) {
+            m_foundRequests = std::move(response->items);
+            // Keep only the requests that matched by their ID or database user. Any other match
+            // is covered by the local search of the newest requests.
+            std::erase_if(m_foundRequests, [this](const api::AccessRequest &request) {
+                if (hasIdPrefix(request, m_palette.words()))
+                    return false;
                 return !api::createsDatabaseUser(request) ||
                        hasAllWords(requestResultTitle(request), m_palette.words());
             });
             // The server only searches a limited number of requests per page, so an empty page may
             // be followed by matches.
-            const bool mayBeOlder =
-                m_requestsOfDatabaseUser.empty() && !response->nextCursor.isEmpty();
+            const bool mayBeOlder = m_foundRequests.empty() && !response->nextCursor.isEmpty();
             if (mayBeOlder && pagesLeft > 1)
-                return fetchRequestsOfDatabaseUser(response->nextCursor, pagesLeft - 1);
+                return searchRequests(response->nextCursor, pagesLeft - 1);
             m_skippedOlderRequests = mayBeOlder;
             offer();
         });
@@ -174,10 +194,8 @@ void ObjectSearch::collect(const QString &pageId, const Objects &objects, Title 
         return;
     int count = 0;
     for (const auto &object : objects) {
-        // Also match an ID prefix, because sbctl shows shortened IDs.
-        constexpr qsizetype shortId = 8;
         QString title = titleOf(object);
-        if (words.size() >= shortId && !title.contains(words) &&
+        if (words.size() >= shortIdSize && !title.contains(words) &&
             argumentOf(object).startsWith(words, Qt::CaseInsensitive))
             title += u" · "_s + words;
         if (!hasAllWords(title, words))
@@ -236,8 +254,13 @@ void ObjectSearch::offer()
         found);
     const auto idOf = [](const api::AccessRequest &request) { return core::toText(request.id); };
     collect(u"inbox"_s, m_requests, requestResultTitle, idOf, found);
+    // Don't list a recent request twice.
+    std::erase_if(m_foundRequests, [this](const api::AccessRequest &request) {
+        return hasIdPrefix(request, m_palette.words()) &&
+               std::ranges::contains(m_requests, request.id, &api::AccessRequest::id);
+    });
     collect(
-        u"inbox"_s, m_requestsOfDatabaseUser,
+        u"inbox"_s, m_foundRequests,
         [this](const api::AccessRequest &request) -> QString {
             return requestResultTitle(request) + u" · "_s + m_palette.words();
         },
@@ -245,7 +268,7 @@ void ObjectSearch::offer()
     if (found.empty())
         collectLinked(found);
     const bool isSearching = m_typing.isActive() || m_secretCall.isRunning() ||
-                             m_requestCall.isRunning() || m_databaseUserCall.isRunning();
+                             m_requestCall.isRunning() || m_searchCall.isRunning();
     const QString whenEmpty =
         m_problem.isEmpty() && m_skippedOlderRequests
             ? tr("No results. To search older requests, use sbctl request list --search.")

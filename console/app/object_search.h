@@ -21,9 +21,9 @@ private:
     /// Fetches the names and the newest requests, once.
     void fetchLists();
     void fetchSecrets();
-    /// Asks the server for the requests of the database user being searched for. Request lists
-    /// don't include database user names, so this can't be done locally.
-    void fetchRequestsOfDatabaseUser(const QString &cursor, int pagesLeft);
+    /// Asks the server for what the newest requests can't provide: an older request's ID, or the
+    /// name of a database user, which lists don't include.
+    void searchRequests(const QString &cursor, int pagesLeft);
     void offer();
     /// Adds the request or secret that a pasted link or ID refers to.
     void collectLinked(std::vector<PaletteCommand> &found) const;
@@ -39,16 +39,16 @@ private:
     NameDirectory m_names;
     client::CallSlot m_requestCall{this};
     client::CallSlot m_secretCall{this};
-    client::CallSlot m_databaseUserCall{this};
+    client::CallSlot m_searchCall{this};
     QTimer m_typing;
     std::vector<api::AccessRequest> m_requests;
     std::vector<api::DiscoveredSecret> m_secrets;
     /// The search text that `m_secrets` was fetched for.
     QString m_secretWords;
-    std::vector<api::AccessRequest> m_requestsOfDatabaseUser;
+    std::vector<api::AccessRequest> m_foundRequests;
     QString m_problem;
     bool m_hasLists = false;
-    /// The search for a database user stopped before it reached the oldest request.
+    /// The server's search stopped before it reached the oldest request.
     bool m_skippedOlderRequests = false;
 };
 

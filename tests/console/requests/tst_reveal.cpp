@@ -330,6 +330,26 @@ private Q_SLOTS:
                      u"No results. To search older requests, use sbctl request list --search."_s);
     }
 
+    void searchFindsAnyRequestByItsShortId()
+    {
+        ConsoleFixture fixture;
+        const QString listed = fixture.broker.submitRead().left(8);
+        fixture.signIn(u"admin"_s);
+        test::triggerMenu(fixture.window(), u"&Search…"_s);
+        auto *palette = fixture.dialog<console::CommandPalette>();
+        auto *words = ConsoleFixture::child<QLineEdit>(palette, u"words"_s);
+        const auto *results = ConsoleFixture::child<QListWidget>(palette, u"commands"_s);
+        const auto findsOnce = [&](const QString &id) {
+            words->clear();
+            QTest::keyClicks(words, id);
+            return ConsoleFixture::waitFor(
+                [&] { return results->count() == 1 && results->item(0)->text().contains(id); });
+        };
+        QVERIFY(findsOnce(listed));
+        // The palette fetches the newest requests only once, so it has never seen this one.
+        QVERIFY(findsOnce(fixture.broker.submitRead().left(8)));
+    }
+
     void requestShowsRevealDeadline()
     {
         ConsoleFixture fixture;
