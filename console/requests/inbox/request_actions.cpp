@@ -208,7 +208,7 @@ std::vector<RequestActions::Offer> RequestActions::mainSteps(const api::AccessRe
              .needs = Needs::Vote},
             {.name = u"reveal"_s,
              .text = revealsAgain ? again : tr("&Reveal values…"),
-             .what = tr("Open the list of values. You can view each one once (Enter in the list)"),
+             .what = tr("Open the list of values to reveal (Enter in the list)"),
              .run = std::bind_front(
                  revealsAgain ? &RequestActions::revealAgain : &RequestActions::reveal, this),
              .isShown = m_detail.sequel().reveals,
