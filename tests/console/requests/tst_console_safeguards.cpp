@@ -155,16 +155,17 @@ private Q_SLOTS:
         auto *dialog = fixture.dialog<console::FormDialog>();
         test::settle(fixture.session());
         test::awaitOffer(dialog, u"send"_s);
-        // A review gets no new comments, so change the requester's name instead. The agent's write
-        // then makes the dialog reload.
-        const PaintSpy spy(*dialog, isReview ? u"Sven Okafor-Berg"_s : u"Do not approve"_s);
-        if (isReview) {
+        // A review gets no new comments and a rejection shows none, so change the requester's name
+        // instead. The agent's write or the comment then makes the dialog reload.
+        const bool renames = isReview || button == "reject"_L1;
+        const PaintSpy spy(*dialog, renames ? u"Sven Okafor-Berg"_s : u"Do not approve"_s);
+        if (renames)
             fixture.broker.sql("UPDATE users SET display_name = 'Sven Okafor-Berg' "
                                "WHERE email = 'developer@example.org'");
+        if (isReview)
             shop.vault.work();
-        } else {
+        else
             shop.comment(id, u"carla"_s, u"Do not approve"_s);
-        }
         QTRY_VERIFY(spy.wasEnabled.has_value());
         QCOMPARE(spy.wasEnabled, false);
         test::awaitOffer(dialog, u"send"_s);
