@@ -245,21 +245,6 @@ void FormDialog::setFieldVisible(QWidget &field, bool isVisible)
     }
 }
 
-void FormDialog::addBeside(QWidget &field, QPushButton &button)
-{
-    const auto [rows, row] = rowOfField(field);
-    auto *both = static_cast<QVBoxLayout *>(rows->itemAt(row, QFormLayout::FieldRole)->layout());
-    both->removeWidget(&field);
-    auto *line = new QHBoxLayout;
-    line->setSpacing(spacing::one);
-    both->insertLayout(0, line);
-    line->addWidget(&field, 1);
-    line->addWidget(&button);
-    button.setAutoDefault(false);
-    if (!rows->isRowVisible(row))
-        button.hide();
-}
-
 void FormDialog::addBesideLabel(QWidget &field, const QList<QWidget *> &widgets)
 {
     const auto [rows, row] = rowOfField(field);

@@ -82,8 +82,6 @@ protected:
     void hideForm();
     /// Shows or hides the row that contains `field`.
     void setFieldVisible(QWidget &field, bool isVisible);
-    /// Puts a button to the right of a field that was added with `addField`.
-    void addBeside(QWidget &field, QPushButton &button);
     /// Puts links or a hint at the right end of the label's line. `field` must have been added with
     /// `addField`.
     void addBesideLabel(QWidget &field, const QList<QWidget *> &widgets);

@@ -8,18 +8,10 @@ namespace sb::console {
 
 using namespace Qt::StringLiterals;
 
-QString labelOfKeyState(const api::OpenEnum<api::KeyState> &state)
-{
-    if (state == api::KeyState::Present)
-        return {};
-    return state == api::KeyState::Absent ? tr("not in the secret") : state.text();
-}
+namespace {
 
-Tone toneOfSuspiciousKey(const api::KeyChange &key)
-{
-    return key.state == api::KeyState::Replaced ? Tone::Warning : Tone::Bad;
-}
-
+/// Returns a line for each suspicious key of this tone, such as
+/// `DB_PASWORD: new, one letter from “DB_PASSWORD”`.
 QStringList keyLines(const api::KeyChanges &changes, Tone tone)
 {
     QStringList lines;
@@ -31,6 +23,20 @@ QStringList keyLines(const api::KeyChanges &changes, Tone tone)
         lines.append(u"%1: %2"_s.arg(oneLine(key.keyName), marks.join(u", "_s)));
     }
     return lines;
+}
+
+} // namespace
+
+QString labelOfKeyState(const api::OpenEnum<api::KeyState> &state)
+{
+    if (state == api::KeyState::Present)
+        return {};
+    return state == api::KeyState::Absent ? tr("not in the secret") : state.text();
+}
+
+Tone toneOfSuspiciousKey(const api::KeyChange &key)
+{
+    return key.state == api::KeyState::Replaced ? Tone::Warning : Tone::Bad;
 }
 
 Sentence findingsOf(const api::AccessRequest &request, const QString &key)

@@ -19,9 +19,6 @@ inline constexpr std::chrono::milliseconds keysPause(1500);
 [[nodiscard]] QString labelOfKeyState(const api::OpenEnum<api::KeyState> &state);
 /// Returns the tone of the warning that a suspicious key causes.
 [[nodiscard]] Tone toneOfSuspiciousKey(const api::KeyChange &key);
-/// Returns a line for each suspicious key of this tone, such as
-/// `DB_PASWORD: new, one letter from “DB_PASSWORD”`.
-[[nodiscard]] QStringList keyLines(const api::KeyChanges &changes, Tone tone);
 
 /// Returns the findings for one key. Problems are amber.
 [[nodiscard]] Sentence findingsOf(const api::AccessRequest &request, const QString &key);

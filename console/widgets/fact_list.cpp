@@ -39,7 +39,6 @@ void FactList::setFacts(const std::vector<Fact> &facts)
         line.name->setVisible(!fact.isBare);
         line.isBare = fact.isBare;
         line.value->setAccessibleName(fact.name);
-        setTone(*line.value, fact.isWarning ? u"bad"_s : QString());
         line.value->show();
         line.value->setSentence(fact.value, fact.hasLinks, fact.open);
     }

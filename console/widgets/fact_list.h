@@ -22,7 +22,6 @@ struct Fact
     bool isMono = false;
     /// Makes URLs in the value clickable.
     bool hasLinks = false;
-    bool isWarning = false;
     /// Makes the value a link that calls this.
     std::function<void()> open = {};
     /// The value is self-explanatory and gets its own line. Only screen readers announce the name.

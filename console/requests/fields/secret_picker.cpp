@@ -123,16 +123,6 @@ void SecretPicker::choose(std::size_t row)
     Q_EMIT secretChosen(secret);
 }
 
-bool SecretPicker::chooseNamed()
-{
-    const auto named =
-        std::ranges::find(m_secrets, text().trimmed(), &api::DiscoveredSecret::shownName);
-    if (named == m_secrets.end())
-        return false;
-    choose(static_cast<std::size_t>(named - m_secrets.begin()));
-    return true;
-}
-
 void SecretPicker::search()
 {
     const QString words = text().simplified();

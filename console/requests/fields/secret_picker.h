@@ -32,8 +32,6 @@ public:
     /// typed path.
     void suggest(std::vector<api::DiscoveredSecret> secrets, const NameOf &projectName,
                  bool mayChoose = true);
-    /// Chooses the suggestion whose name equals the field's text. Returns false if there is none.
-    [[nodiscard]] bool chooseNamed();
     /// Hides the browse button and prompts for a full path, for users who may not list secrets.
     void offerNoList();
 

@@ -21,7 +21,8 @@ namespace {
 bool isMoreUrgent(const AccessRequest &left, const AccessRequest &right)
 {
     const auto rank = [](const AccessRequest &request) {
-        return std::tuple(-urgencyOf(request), request.createdAt.micros, request.id);
+        const int urgency = request.summary ? request.summary->urgency : 0;
+        return std::tuple(-urgency, request.createdAt.micros, request.id);
     };
     return rank(left) < rank(right);
 }

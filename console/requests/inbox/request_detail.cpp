@@ -86,7 +86,6 @@ void RequestDetail::makeSections()
     m_next->setObjectName(u"next"_s);
     m_outcome->setObjectName(u"outcome"_s);
     m_relatedLinks->setSpacing(0);
-    m_view->linkToOtherRequest();
     connect(m_view, &RequestView::otherRequestWanted, this,
             [this] { Q_EMIT otherWanted(m_request.otherRequestId.value_or(QUuid())); });
     addRelated(u"correction"_s, tr("Show correction"),

@@ -1,7 +1,6 @@
 #include "console/requests/reveal/reveal_dialog.h"
 
 #include "console/locks/plain_question.h"
-#include "console/requests/text/request_words.h"
 #include "console/session/error_text.h"
 #include "console/style/text_style.h"
 #include "console/style/time_text.h"

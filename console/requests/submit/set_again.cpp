@@ -2,7 +2,6 @@
 
 #include "console/style/time_text.h"
 #include "shared/api/later_text.h"
-#include "shared/api/provider_types.h"
 #include "shared/api/store_rules.h"
 
 #include <algorithm>

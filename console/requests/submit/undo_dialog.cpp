@@ -1,6 +1,5 @@
 #include "console/requests/submit/undo_dialog.h"
 
-#include "console/requests/text/request_words.h"
 #include "console/requests/text/set_text.h"
 #include "console/style/text_style.h"
 #include "console/widgets/fact_area.h"

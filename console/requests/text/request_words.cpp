@@ -38,14 +38,6 @@ api::RequestSummary summaryOf(const AccessRequest &request)
     return summary;
 }
 
-int urgencyOf(const AccessRequest &request)
-{
-    if (request.summary)
-        return request.summary->urgency;
-    // Reads rank above changes, because someone is waiting for their values.
-    return request.isToReview() ? 2 : request.isPatch() ? 0 : 1;
-}
-
 Tone toneOfRequestStatus(const StatusEnum &status)
 {
     if (status == RequestStatus::Pending)
@@ -173,12 +165,6 @@ QString projectText(const AccessRequest &request, const NameOf &projectName)
 bool awaitsKeys(const AccessRequest &request)
 {
     return request.keyChanges && request.keyChanges->isRefreshing;
-}
-
-QString historyText(const AccessRequest &request)
-{
-    return oneLine(
-        api::historyText(request, [](core::Timestamp time) { return relativeText(time); }));
 }
 
 QString linkTo(const AccessRequest &request)

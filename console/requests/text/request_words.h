@@ -17,9 +17,8 @@ struct RequestBatch
     int different = 0;
 };
 
-/// These return the server's value, or a simple fallback for a response without a summary.
+/// Returns the server's summary, or a simple fallback for a response without one.
 [[nodiscard]] api::RequestSummary summaryOf(const api::AccessRequest &request);
-[[nodiscard]] int urgencyOf(const api::AccessRequest &request);
 
 using StatusEnum = api::OpenEnum<api::RequestStatus>;
 
@@ -48,9 +47,6 @@ struct ShownStatus
 [[nodiscard]] QString projectText(const api::AccessRequest &request, const NameOf &projectName);
 /// True while an agent is still looking up the secret's keys.
 [[nodiscard]] bool awaitsKeys(const api::AccessRequest &request);
-/// Returns a one-line summary of the history before this request, or an empty string if the server
-/// sent none.
-[[nodiscard]] QString historyText(const api::AccessRequest &request);
 /// Returns the address of the request's page, or a link to the console if there is no page.
 [[nodiscard]] QString linkTo(const api::AccessRequest &request);
 /// Returns where the secret is stored, e.g. `vault · eu-1 · secret`.

@@ -330,24 +330,18 @@ RequestView::RequestView(QWidget *parent)
 
 void RequestView::setRequest(const AccessRequest &request)
 {
-    m_warnings->setWarnings(
-        warningsOf(request), 1,
-        m_linksToOtherRequest && request.otherRequestId ? tr("Show the other request") : QString());
+    m_warnings->setWarnings(warningsOf(request), 1,
+                            request.otherRequestId ? tr("Show the other request") : QString());
     Sentence comments;
     for (const api::Comment &comment : request.colleagueComments)
         comments.add(comments.text.isEmpty() ? QString() : u"\n"_s)
             .add(captionOfComment(request, comment), Emphasis::Bold)
             .add(u'\n' + excerptOf(comment.text));
     showComments(comments);
-    if (request.requesterId.isNull()) {
-        m_reason->setLines({}, {});
-        m_card->setLines({}, {});
-    } else {
-        m_reason->setLines({}, {lineOfReason(request, request.justification)});
-        std::vector<CardLine> rest = linesBelowKeys(request);
-        std::ranges::move(linesOfQuotes(request), std::back_inserter(rest));
-        m_card->setLines(linesOfKeys(request), std::move(rest));
-    }
+    m_reason->setLines({}, {lineOfReason(request, request.justification)});
+    std::vector<CardLine> rest = linesBelowKeys(request);
+    std::ranges::move(linesOfQuotes(request), std::back_inserter(rest));
+    m_card->setLines(linesOfKeys(request), std::move(rest));
 }
 
 void RequestView::showComments(const Sentence &comments)
@@ -374,7 +368,7 @@ void RequestView::showBatch(const RequestBatch &batch)
 
 void RequestView::showSet(const SetMembers &members)
 {
-    m_warnings->setWarnings(warningsOf(members, 1), std::ssize(members));
+    m_warnings->setWarnings(warningsOf(members), std::ssize(members));
     showComments(commentsOnMembers(members));
     showReasons(members, {});
 }

@@ -1,5 +1,5 @@
 // Shows what a request asks for: its headline, reason, warnings, colleagues' comments and keys.
-// Used by both the request page and the confirmation dialogs.
+// The confirmation of a decision reuses its headline and lines.
 #pragma once
 
 #include "console/parts/card.h"
@@ -32,16 +32,12 @@ class RequestView final : public QWidget
 public:
     explicit RequestView(QWidget *parent);
 
-    /// Shows nothing for a request that hasn't loaded yet.
     void setRequest(const api::AccessRequest &request);
     void showBatch(const RequestBatch &batch);
     /// Shows the reason, warnings and comments of all members, but doesn't list them.
     void showSet(const SetMembers &members);
 
     [[nodiscard]] Card &card() { return *m_card; }
-
-    /// Lets a warning link to the other request that it mentions.
-    void linkToOtherRequest() { m_linksToOtherRequest = true; }
 
 Q_SIGNALS:
     void otherRequestWanted();
@@ -55,7 +51,6 @@ private:
     WarningNotes *m_warnings;
     Banner *m_comment;
     Card *m_card;
-    bool m_linksToOtherRequest = false;
 };
 
 } // namespace sb::console

@@ -1,7 +1,6 @@
 #include "console/requests/view/set_members.h"
 
 #include "console/style/tr.h"
-#include "console/texts/key_text.h"
 #include "shared/core/uuid_text.h"
 
 #include <algorithm>

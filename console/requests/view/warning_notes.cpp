@@ -42,8 +42,7 @@ std::vector<ShownWarning> warningsOf(const api::AccessRequest &request)
     return warnings;
 }
 
-std::vector<ShownWarning> warningsOf(const std::vector<api::AccessRequest> &requests,
-                                     qsizetype least)
+std::vector<ShownWarning> warningsOf(const std::vector<api::AccessRequest> &requests)
 {
     std::vector<ShownWarning> all;
     for (const api::AccessRequest &request : requests) {
@@ -53,7 +52,6 @@ std::vector<ShownWarning> warningsOf(const std::vector<api::AccessRequest> &requ
                 .secrets.append(request.shownName());
         }
     }
-    std::erase_if(all, [least](const ShownWarning &each) { return each.secrets.size() < least; });
     return all;
 }
 

@@ -15,15 +15,12 @@ struct ShownWarning
     QString text = {};
     /// If several requests are shown, the names of the secrets whose requests have this warning.
     QStringList secrets = {};
-
-    bool operator==(const ShownWarning &) const = default;
 };
 
 /// Returns the request's warnings, except the one for an undo, which only repeats the headline.
 [[nodiscard]] std::vector<ShownWarning> warningsOf(const api::AccessRequest &request);
-/// Returns the distinct warnings that apply to at least `least` of the requests.
-[[nodiscard]] std::vector<ShownWarning> warningsOf(const std::vector<api::AccessRequest> &requests,
-                                                   qsizetype least);
+/// Returns the distinct warnings of the requests.
+[[nodiscard]] std::vector<ShownWarning> warningsOf(const std::vector<api::AccessRequest> &requests);
 
 /// One note for each level, with the most serious first.
 class WarningNotes final : public QWidget

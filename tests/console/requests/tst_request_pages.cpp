@@ -187,7 +187,6 @@ private Q_SLOTS:
         model.setRows({{.effectiveRef = u"shop/prod/db"_s, .environment = u"prod"_s}});
         QCOMPARE(model.styleOf(5).id, u"environment"_s);
         QCOMPARE(model.index(0, 5).data(), u"prod"_s);
-        QCOMPARE(historyText(model.at(0)), QString());
         QCOMPARE(linkTo(model.at(0)), u"sbroker://request/"_s + model.rowId(0));
     }
 
