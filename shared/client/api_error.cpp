@@ -123,7 +123,6 @@ int refusingStatusOf(const ApiError &error)
     return error.kind == ApiError::Kind::Refused ? error.status : error.foreignStatus;
 }
 
-/// Copies the fields of a problem+json body. Any other body leaves the error unchanged.
 ApiError refusalWithStatus(int status)
 {
     return {.kind = ApiError::Kind::Refused,
@@ -132,6 +131,7 @@ ApiError refusalWithStatus(int status)
                       .message = u"The server responded with status %1."_s.arg(status)}};
 }
 
+/// Copies the fields of a problem+json body.
 void readProblem(const codec::JsonNode &root, ApiError &refusal)
 {
     const auto textOf = [](const codec::JsonNode &object, QStringView name) {

@@ -1,11 +1,8 @@
 #include "cli/requests/decide/decision_result.h"
 
-#include "cli/core/value_text.h"
 #include "cli/requests/view/request_series.h"
 #include "cli/requests/view/request_view.h"
 #include "cli/requests/view/set_view.h"
-#include "cli/terminal/terminal_text.h"
-#include "shared/core/uuid_text.h"
 
 #include <algorithm>
 
@@ -31,7 +28,7 @@ int showRefusal(const Session &session, const Decision &decision, const client::
     if (decision.action == DecisionAction::Approve && decision.decidable().empty() &&
         request.mayUseEmergency.value_or(false))
         printError(u"If this can't wait, run: sbctl request emergency %1 --reason TEXT"_s.arg(
-            shortenedId(core::toText(request.id))));
+            shortIdOf(request.id)));
     return exitCode;
 }
 
@@ -84,10 +81,13 @@ int showRows(Session &session, const Decision &decision, const Requests &sent,
     RequestSeries series(session, decision.words.done);
     if (isSet)
         series.printOnlyFailures();
+    const bool isPossible = !decision.decidable().empty();
+    const bool isOffered = isSet && decision.include != api::Inclusion::None && isPossible;
     for (const api::DecisionItem &item : decision.preview.items) {
-        const bool isOffered =
-            isSet && decision.include != api::Inclusion::None && !decision.decidable().empty();
-        if (!item.isDecidable() && decision.isNamed(item.request) && !isOffered)
+        // The preview of a whole set doesn't list a named member that has been corrected.
+        const bool isAskedFor = decision.isNamed(item.request) ||
+                                (!isPossible && item.request.id == decision.mainRequest().id);
+        if (!item.isDecidable() && isAskedFor && !isOffered)
             series.leaveOut(item.request, item.whyNot);
     }
     Requests reported = response ? response->items : sent;
@@ -111,15 +111,14 @@ int showRows(Session &session, const Decision &decision, const Requests &sent,
 
 void noteOpenReviews(const Decision &decision, const Requests &reviewed)
 {
-    QStringList lines;
+    Requests open;
     for (const api::DecisionItem &item : decision.preview.items) {
         if (item.request.isToReview() && !includes(reviewed, item.request))
-            lines.append(u"  %1  %2"_s.arg(shortenedId(core::toText(item.request.id)),
-                                           terminalSafe(item.request.shownName())));
+            open.push_back(item.request);
     }
-    if (!lines.isEmpty())
-        lines.prepend(u"These requests in the set still need their own review:"_s);
-    std::ranges::for_each(lines, printNote);
+    if (!open.empty())
+        printNote(u"These requests in the set still need their own review:"_s);
+    std::ranges::for_each(idAndNameLines(open), printNote);
 }
 
 } // namespace

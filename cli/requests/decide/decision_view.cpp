@@ -1,6 +1,5 @@
 #include "cli/requests/decide/decision_view.h"
 
-#include "cli/core/value_text.h"
 #include "cli/requests/view/key_view.h"
 #include "cli/requests/view/request_view.h"
 #include "cli/requests/view/set_view.h"
@@ -90,8 +89,8 @@ QStringList itemLines(const std::vector<AccessRequest> &requests, const Concerns
     for (const AccessRequest &request : requests) {
         QString &line = lines[std::ssize(rows)];
         line += tagsOf(request, concerns);
-        rows.push_back({shortenedId(core::toText(request.id)),
-                        request.summary.value_or(api::RequestSummary()).action, line});
+        rows.push_back(
+            {shortIdOf(request.id), request.summary.value_or(api::RequestSummary()).action, line});
     }
     return requests.front().set ? lines : alignedLines(rows);
 }

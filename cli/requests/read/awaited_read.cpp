@@ -1,7 +1,7 @@
 #include "cli/requests/read/awaited_read.h"
 
-#include "cli/core/value_text.h"
 #include "cli/locks/own_orders.h"
+#include "cli/locks/signed_requests.h"
 #include "cli/requests/submit/set_checks.h"
 #include "cli/requests/submit/set_submission.h"
 #include "cli/requests/submit/submit_commands.h"
@@ -11,7 +11,6 @@
 #include "cli/terminal/time_input.h"
 #include "shared/api/access_text.h"
 #include "shared/core/clock.h"
-#include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
 
 #include <algorithm>
@@ -39,9 +38,9 @@ void stopIfInterrupted(const QString &consequence)
 
 void printHowToApprove(const api::AccessRequest &request)
 {
-    printError(request.url.isEmpty() ? u"Ask an approver to run: sbctl approve %1"_s.arg(
-                                           shortenedId(core::toText(request.id)))
-                                     : terminalSafe(request.url));
+    printError(request.url.isEmpty()
+                   ? u"Ask an approver to run: sbctl approve %1"_s.arg(shortIdOf(request.id))
+                   : terminalSafe(request.url));
 }
 
 /// Prints the submitted set. If the command is being rerun under timed access, no approval is
@@ -91,7 +90,7 @@ void printSetStates(const AwaitedReads &reads, std::map<QUuid, QString> &printed
         const QString state = read.isReachable() ? setStateText(set) : notRespondingText;
         states[set.id] = std::cmp_equal(set.size, reads.size())
                              ? state
-                             : u"%1: %2"_s.arg(shortenedId(core::toText(set.id)), state);
+                             : u"%1: %2"_s.arg(shortIdOf(set.id), state);
     }
     for (const auto &[id, state] : states) {
         if (std::exchange(printed[id], state) != state)
@@ -132,7 +131,7 @@ bool AwaitedRead::isOpen() const
 
 void AwaitedRead::request(const client::RequestDraft &draft)
 {
-    begin(sendRead(m_session, draft, m_keys));
+    begin(sendRequest(m_session, draft, {.keys = m_keys}, {}));
 }
 
 void AwaitedRead::begin(client::ApiResult<api::AccessRequest> made)
@@ -183,7 +182,7 @@ void AwaitedRead::printState(bool isOneOfSeveral)
 {
     if (!m_isReachable)
         return printIfChanged(notRespondingText);
-    const QString id = shortenedId(core::toText(m_request.id));
+    const QString id = shortIdOf(m_request.id);
     if (m_printedState.isEmpty() && m_request.isPending() && !m_isMember)
         printHowToApprove(m_request);
     const QString label = m_isMember ? terminalSafe(m_request.shownName()) : id;
@@ -297,7 +296,7 @@ void withdrawReads(const AwaitedReads &reads, std::size_t first)
     std::map<QUuid, QList<QUuid>> membersBySet;
     for (std::size_t at = first; at < reads.size(); ++at) {
         const AwaitedRead &read = reads[at];
-        const QString id = shortenedId(core::toText(read.requestId()));
+        const QString id = shortIdOf(read.requestId());
         if (!read.mayWithdraw()) {
             if (!read.requestId().isNull() && read.isOpen())
                 printError(u"Request %1 is still open."_s.arg(id));

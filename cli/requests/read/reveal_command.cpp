@@ -267,11 +267,11 @@ std::optional<api::AccessRequest> reviewRead(const Session &session, const Invoc
 void confirmOmissions(const Invocation &given, const api::AccessRequest &request,
                       const QStringList &absent, const QStringList &revealedBefore)
 {
-    Confirmation confirmation{.concern = Concern::None,
-                              .question = u"Reveal the other values anyway?"_s,
-                              .outcome = u"Nothing was revealed. The other values are still "
-                                         u"available with “sbctl reveal %1”."_s.arg(
-                                             shortenedId(core::toText(request.id)))};
+    Confirmation confirmation{
+        .concern = Concern::None,
+        .question = u"Reveal the other values anyway?"_s,
+        .outcome = u"Nothing was revealed. The other values are still "
+                   u"available with “sbctl reveal %1”."_s.arg(shortIdOf(request.id))};
     if (!revealedBefore.isEmpty())
         confirmation.lines.append(
             terminalSafe(u"The output omits these keys, which were already revealed: %1."_s.arg(

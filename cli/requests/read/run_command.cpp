@@ -2,13 +2,11 @@
 // is reserved for that program, so all messages go to standard error.
 #include "cli/core/command_groups.h"
 #include "cli/core/pipeline_login.h"
-#include "cli/core/value_text.h"
 #include "cli/requests/read/awaited_read.h"
 #include "cli/requests/read/run_reads.h"
 #include "cli/requests/view/request_view.h"
 #include "cli/terminal/other_program.h"
 #include "cli/terminal/terminal_text.h"
-#include "cli/terminal/value_lines.h"
 #include "shared/core/system.h"
 #include "shared/core/wording.h"
 

@@ -6,7 +6,6 @@
 #include "cli/requests/submit/named_targets.h"
 #include "cli/requests/submit/submit_commands.h"
 #include "cli/requests/view/key_view.h"
-#include "cli/requests/view/request_view.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/request_text.h"
 #include "shared/api/request_warnings.h"

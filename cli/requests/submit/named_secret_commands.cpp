@@ -1,13 +1,11 @@
 #include "cli/requests/submit/named_secret_commands.h"
 
 #include "cli/core/command_groups.h"
-#include "cli/core/confirmation.h"
 #include "cli/requests/submit/folder_change.h"
 #include "cli/requests/submit/named_targets.h"
 #include "cli/requests/submit/submit_commands.h"
 #include "cli/requests/submit/typed_keys.h"
 #include "cli/requests/submit/value_options.h"
-#include "cli/requests/view/key_view.h"
 #include "cli/terminal/questions.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/provider_types.h"

@@ -6,7 +6,6 @@
 #include "cli/locks/signed_requests.h"
 #include "cli/requests/submit/request_targets.h"
 #include "cli/requests/submit/secret_choice.h"
-#include "cli/requests/submit/submit_commands.h"
 #include "cli/requests/submit/value_warnings.h"
 #include "cli/requests/view/key_view.h"
 #include "cli/requests/view/request_view.h"
@@ -66,8 +65,9 @@ public:
             showSummary();
             if (!askYesNo(u"Submit the request?"_s, Usual::Yes))
                 return cancelled();
-            const auto made = m_isPatch ? sendPatch(m_session, m_draft, m_values, m_intended)
-                                        : sendRead(m_session, m_draft, m_keys);
+            const auto made =
+                m_isPatch ? sendRequest(m_session, m_draft, {.values = &m_values.all()}, m_intended)
+                          : sendRequest(m_session, m_draft, {.keys = m_keys}, {});
             if (made)
                 return showSubmitted(m_session, *made);
             const int exitCode = m_session.reportError(made.error());

@@ -1,7 +1,6 @@
 #include "cli/requests/submit/set_members.h"
 
 #include "cli/core/confirmation.h"
-#include "cli/core/value_text.h"
 #include "cli/locks/own_orders.h"
 #include "cli/locks/signed_requests.h"
 #include "cli/requests/submit/folder.h"
@@ -9,11 +8,11 @@
 #include "cli/requests/submit/set_submission.h"
 #include "cli/requests/submit/value_options.h"
 #include "cli/requests/view/key_view.h"
+#include "cli/requests/view/request_view.h"
 #include "cli/requests/view/secret_notes.h"
 #include "cli/terminal/questions.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/provider_types.h"
-#include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
 #include "shared/lock/distrust.h"
 
@@ -60,7 +59,7 @@ VisibleSet finishedChangesOf(Session &session, const QUuid &id)
     // The set must be finished, or its remaining members would be written after the undo.
     if (set.state.counts.open() > 0)
         stop(u"This set hasn't finished yet. Withdraw it, or wait for it with “sbctl request "
-             u"watch %1”."_s.arg(shortenedId(core::toText(id))),
+             u"watch %1”."_s.arg(shortIdOf(id)),
              exit_codes::conflict);
     return set;
 }
@@ -178,14 +177,8 @@ bool mayMeanOtherMember(const Invocation &given, const AccessRequest &first, con
 
 QStringList memberIdLines(const VisibleSet &set)
 {
-    std::vector<QStringList> rows;
-    rows.reserve(set.members.size());
-    for (const AccessRequest &member : set.members)
-        rows.push_back({shortenedId(core::toText(member.id)), member.shownName()});
-    QStringList lines{u"This is the ID of a set, and each of its secrets has its own request:"_s};
-    for (const QString &line : alignedLines(rows))
-        lines.append(u"  "_s + line);
-    return lines;
+    return QStringList{u"This is the ID of a set, and each of its secrets has its own request:"_s} +
+           idAndNameLines(set.members);
 }
 
 /// Returns the ID of the member with this name or, if there is none, this path. Ends the command
@@ -278,7 +271,7 @@ void confirmReasonOfMember(Session &session, const Invocation &given, const Acce
     QStringList others;
     for (const AccessRequest &other : set.members) {
         if (other.id != member.id && other.justification != reason)
-            others.append(shortenedId(core::toText(other.id)));
+            others.append(shortIdOf(other.id));
     }
     if (!others.isEmpty())
         confirmWarnings(session, given,
@@ -295,12 +288,9 @@ void stopAtKeysOfFolder(Session &session, const client::RequestDraft &draft,
     if (!draft.set || keys.size() < 2 || !keys.contains(api::valueKey) ||
         !api::isValueKey(draft.targetProviderType, api::valueKey))
         return;
-    std::vector<QStringList> rows;
-    for (const AccessRequest &member : session.orStop(fetchSet(session, draft)).members)
-        rows.push_back({shortenedId(core::toText(member.id)), member.shownName()});
+    const VisibleSet set = session.orStop(fetchSet(session, draft));
     printError(u"Each secret in this set has its own request:"_s);
-    for (const QString &line : alignedLines(rows))
-        printError(u"  "_s + line);
+    std::ranges::for_each(idAndNameLines(set.members), printError);
     stop(
         u"To correct one, use its ID and the key “value”, as in “sbctl request correct ID --key value” or “--value-file value=PATH”."_s);
 }
@@ -315,10 +305,9 @@ bool isUndoneWithSet(Session &session, const QUuid &id)
     const AccessRequest request = session.orStop(std::move(response));
     // The user wants to retry this undo. Undoing its set would bring the other changes back.
     if (request.undoesId && request.status == api::RequestStatus::Failed) {
-        printError(
-            u"This request is an undo that failed. To try again, use the ID of the original "
-            u"change: sbctl request undo %1%2"_s.arg(shortenedId(core::toText(*request.undoesId)),
-                                                     request.set ? u" --only"_s : QString()));
+        printError(u"This request is an undo that failed. To try again, use the ID of the original "
+                   u"change: sbctl request undo %1%2"_s.arg(
+                       shortIdOf(*request.undoesId), request.set ? u" --only"_s : QString()));
         return false;
     }
     return request.set && request.isPatch();

@@ -1,6 +1,5 @@
 #include "cli/requests/submit/set_submission.h"
 
-#include "cli/core/value_text.h"
 #include "cli/locks/own_orders.h"
 #include "cli/locks/plain_question.h"
 #include "cli/locks/signed_requests.h"
@@ -10,7 +9,6 @@
 #include "cli/requests/view/secret_notes.h"
 #include "cli/requests/watch/request_watch.h"
 #include "cli/terminal/interruption.h"
-#include "cli/terminal/questions.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/request_text.h"
@@ -28,11 +26,6 @@ using namespace Qt::StringLiterals;
 using api::AccessRequest;
 
 namespace {
-
-QString shortIdOf(const QUuid &id)
-{
-    return shortenedId(core::toText(id));
-}
 
 client::ApiResult<VisibleSet> trySubmitSet(Session &session, const RequestTargets &targets,
                                            const client::SetDraft &set)
@@ -143,8 +136,13 @@ int finishSet(Session &session, const Invocation &given, const VisibleSet &set)
         showSetToProgram(session, set, waits);
     else
         showSetToPerson(set, !waits);
-    // A set that needs no approvals starts right away, and can fail.
-    return waits ? watchRequest(session, set.state.id) : reportFailure(set.members.back());
+    if (waits)
+        return watchRequest(session, set.state.id);
+    // A set that needs no approvals starts right away, and any of its members can fail.
+    const auto failed = std::ranges::find_if(set.members, [](const AccessRequest &member) {
+        return member.status == api::RequestStatus::Failed;
+    });
+    return failed == set.members.end() ? exit_codes::done : reportFailure(*failed);
 }
 
 /// Returns those of `ids` that can still be withdrawn, and warns about the others that are open.

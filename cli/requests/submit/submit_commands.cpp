@@ -21,7 +21,6 @@
 #include "shared/api/provider_types.h"
 #include "shared/api/store_rules.h"
 #include "shared/core/clock.h"
-#include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
 #include "shared/lock/distrust.h"
 #include "shared/model/request_warning.h"
@@ -261,7 +260,7 @@ ApiResult<AccessRequest> correctPatch(Session &session, const Invocation &given,
     enterValues(session, given, target, values);
     keepValuesOutOfReason(session, given, targets, values.all());
     addStaying(values, draft, staying);
-    return sendPatch(session, targets.front().draft, values, intended);
+    return sendRequest(session, targets.front().draft, {.values = &values.all()}, intended);
 }
 
 ApiResult<AccessRequest> correctRead(Session &session, const Invocation &given,
@@ -279,7 +278,7 @@ ApiResult<AccessRequest> correctRead(Session &session, const Invocation &given,
     // An empty list would request all keys.
     if (keys.isEmpty() && !draft.targetKeys.isEmpty())
         stop(u"No keys would be left. Add one with %1, or withdraw the request."_s.arg(keyOption));
-    return sendRead(session, draft, keys);
+    return sendRequest(session, draft, {.keys = keys}, {});
 }
 
 /// Submits an undo of the request `undone`. `draft` provides the justification, the earliest time
@@ -541,7 +540,7 @@ int submitChanges(Session &session, const Invocation &given, RequestTargets targ
     if (targets.size() > 1)
         keepValuesOutOfReason(session, given, targets, values.all());
     return submitEach(session, given, targets, [&](const RequestDraft &each) {
-        return sendPatch(session, each, values, intended);
+        return sendRequest(session, each, {.values = &values.all()}, intended);
     });
 }
 
@@ -549,8 +548,9 @@ int submitReads(Session &session, const Invocation &given, RequestTargets target
 {
     const QStringList keys = given.options.value(keyOption);
     confirmTargets(session, given, targets, api::RequestType::Read, keys);
-    return submitEach(session, given, targets,
-                      [&](const RequestDraft &each) { return sendRead(session, each, keys); });
+    return submitEach(session, given, targets, [&](const RequestDraft &each) {
+        return sendRequest(session, each, {.keys = keys}, {});
+    });
 }
 
 std::vector<Option> readTargetOptions()
@@ -560,18 +560,6 @@ std::vector<Option> readTargetOptions()
         {forOption, u"DURATION"_s,
          u"Request access for this long after the first reveal, such as 4h. A database user's time starts at approval"_s});
     return options;
-}
-
-ApiResult<AccessRequest> sendPatch(Session &session, const RequestDraft &draft,
-                                   const PatchValues &values, const lock::Secrets &intended)
-{
-    return sendRequest(session, draft, {.values = &values.all()}, intended);
-}
-
-ApiResult<AccessRequest> sendRead(Session &session, const RequestDraft &draft,
-                                  const QStringList &keys)
-{
-    return sendRequest(session, draft, {.keys = keys}, {});
 }
 
 std::vector<Command> submitCommands()

@@ -3,9 +3,7 @@
 
 #include "cli/core/command_table.h"
 #include "cli/core/session.h"
-#include "cli/requests/submit/patch_values.h"
 #include "cli/requests/submit/request_targets.h"
-#include "shared/lock/plain_values.h"
 
 namespace sb::cli {
 
@@ -28,14 +26,5 @@ void applyRequestOptions(Session &session, const Invocation &given, client::Requ
 [[nodiscard]] int submitChanges(Session &session, const Invocation &given, RequestTargets targets);
 /// Requests a read of the specified keys from each target, without waiting. Returns the exit code.
 [[nodiscard]] int submitReads(Session &session, const Invocation &given, RequestTargets targets);
-
-/// Sends a change request. Retries never create a duplicate. See confirmPlain() for `intended`.
-[[nodiscard]] client::ApiResult<api::AccessRequest> sendPatch(Session &session,
-                                                              const client::RequestDraft &draft,
-                                                              const PatchValues &values,
-                                                              const lock::Secrets &intended);
-/// Sends a read request. If `keys` is empty, it covers the whole secret.
-[[nodiscard]] client::ApiResult<api::AccessRequest>
-sendRead(Session &session, const client::RequestDraft &draft, const QStringList &keys);
 
 } // namespace sb::cli

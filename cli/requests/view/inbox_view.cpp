@@ -2,7 +2,6 @@
 
 #include "cli/core/listing.h"
 #include "cli/core/parsed_object.h"
-#include "cli/core/value_text.h"
 #include "cli/requests/view/key_view.h"
 #include "cli/requests/view/request_view.h"
 #include "cli/requests/view/set_view.h"
@@ -97,8 +96,8 @@ QString rowTitle(const api::AccessRequest &request, bool isSet)
     const QString pattern = request.deletesOrRestores() ? u"%1: %2 %3"_s
                             : listsSecrets              ? u"%1: %2: %3"_s
                                                         : u"%1: %2 in %3"_s;
-    return terminalSafe(pattern.arg(shortenedId(core::toText(request.id)), request.summary->action,
-                                    request.summary->place));
+    return terminalSafe(
+        pattern.arg(shortIdOf(request.id), request.summary->action, request.summary->place));
 }
 
 /// Returns the tag that marks a request as scheduled, or an empty string.
@@ -205,7 +204,7 @@ void printSimilarRequests(const SimilarRequests &requests)
                                    : cutAtEnd(quotedReason(request), room - 2)));
     }
     print(u"  To approve them together: sbctl approve %1 --alike"_s.arg(
-        shortenedId(core::toText(requests.front().id))));
+        shortIdOf(requests.front().id)));
 }
 
 QString inboxCountText(std::size_t count, bool hasMore, bool isFiltered)
@@ -239,7 +238,7 @@ void printOwnTasks(Session &session)
         if (request.set) {
             print(terminalSafe(u"Your set (%1) has %2. To see it, run: sbctl show %3"_s.arg(
                 request.set->action, request.isPending() ? u"a comment"_s : u"values to reveal"_s,
-                shortenedId(core::toText(request.set->id)))));
+                shortIdOf(request.set->id))));
             continue;
         }
         print((request.isPending()
@@ -247,7 +246,7 @@ void printOwnTasks(Session &session)
                : api::createsDatabaseUser(request)
                    ? u"Your database user for %1 is ready. To see it, run: sbctl reveal %2"_s
                    : u"Your values from %1 are ready. To see them, run: sbctl reveal %2"_s)
-                  .arg(terminalSafe(request.shownName()), shortenedId(core::toText(request.id))));
+                  .arg(terminalSafe(request.shownName()), shortIdOf(request.id)));
     }
 }
 

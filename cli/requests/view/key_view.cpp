@@ -11,28 +11,6 @@ namespace sb::cli {
 
 using namespace Qt::StringLiterals;
 
-namespace {
-
-client::ApiResult<api::RequestPreview> tryPreview(Session &session, const api::RequestDraft &draft,
-                                                  const QDeadlineTimer &end, bool needsCurrentState)
-{
-    // Check this only once, because --also needs up to 50 previews.
-    static const bool mayPreview = mayList(contract::routes::secrets, [&] {
-        return session.get(contract::pathOf(contract::routes::me)).value;
-    });
-    if (!mayPreview)
-        return api::RequestPreview();
-    for (;;) {
-        auto preview = session.tryCall(session.requests().preview, draft);
-        if (!preview)
-            return preview;
-        if (!awaitsKeys(*preview, needsCurrentState) || !pausesForKeys(end))
-            return preview;
-    }
-}
-
-} // namespace
-
 bool pausesForKeys(const QDeadlineTimer &end)
 {
     constexpr std::chrono::milliseconds keysInterval(200);
@@ -153,14 +131,22 @@ api::RequestDraft previewDraftOf(const client::RequestDraft &draft, api::Request
 api::RequestPreview fetchPreview(Session &session, const api::RequestDraft &draft,
                                  const QDeadlineTimer &end, bool needsCurrentState)
 {
-    const auto preview = tryPreview(session, draft, end, needsCurrentState);
+    // Check this only once, because --also needs up to 50 previews.
+    static const bool mayPreview = mayList(contract::routes::secrets, [&] {
+        return session.get(contract::pathOf(contract::routes::me)).value;
+    });
+    if (!mayPreview)
+        return {};
+    auto preview = session.tryCall(session.requests().preview, draft);
+    while (preview && awaitsKeys(*preview, needsCurrentState) && pausesForKeys(end))
+        preview = session.tryCall(session.requests().preview, draft);
     if (preview)
         return *preview;
     // Without the preview, a change could have a misspelled key, or send a locked secret's value
     // to the server unencrypted.
     if (draft.type == api::RequestType::Patch &&
         (preview.error().isTransient() || preview.error().isForeign()))
-        return session.orStop(preview);
+        return session.orStop(std::move(preview));
     // If the draft is invalid, submitting it will report that.
     return {};
 }

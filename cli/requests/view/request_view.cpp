@@ -104,11 +104,6 @@ void printAccess(const AccessRequest &request)
         print(text);
 }
 
-QString listedId(const QUuid &id)
-{
-    return shortenedId(core::toText(id));
-}
-
 bool isOpen(const AccessRequest &request)
 {
     return request.isPending() || request.status == RequestStatus::Approved;
@@ -289,17 +284,17 @@ QString titleWithin(const AccessRequest &unverified, int cells)
     }
     const QString name = cutAtStart(terminalSafe(lock::titleNameOf(request)), cells);
     if (request.deletesOrRestores())
-        return u"%1: %2 %3"_s.arg(listedId(request.id),
+        return u"%1: %2 %3"_s.arg(shortIdOf(request.id),
                                   request.deletesSecret ? u"DELETE"_s : u"restore"_s, name);
     if (api::createsDatabaseUser(request))
-        return u"%1: get a temporary database user with the role %2"_s.arg(listedId(request.id),
+        return u"%1: get a temporary database user with the role %2"_s.arg(shortIdOf(request.id),
                                                                            name);
     if (!request.isPatch() && request.targetKeys.isEmpty() && isPlainValue(request))
-        return u"%1: read the value of %2"_s.arg(listedId(request.id), name);
+        return u"%1: read the value of %2"_s.arg(shortIdOf(request.id), name);
     const QString keys = api::markedKeys(request).join(u", "_s);
     const QString change = request.undoesId ? u"undo the change to"_s : u"change"_s;
     return u"%1: %2 %3 in %4"_s.arg(
-        listedId(request.id), request.isPatch() ? change : u"read"_s,
+        shortIdOf(request.id), request.isPatch() ? change : u"read"_s,
         keys.isEmpty() ? u"all values"_s : cutAtEnd(terminalSafe(keys), cells), name);
 }
 
@@ -427,6 +422,11 @@ QString statusText(const AccessRequest &request)
     return request.isReadyToReveal() ? u"ready to reveal"_s : request.status.text();
 }
 
+QString shortIdOf(const QUuid &id)
+{
+    return shortenedId(core::toText(id));
+}
+
 QString requestTitle(const AccessRequest &request)
 {
     return titleWithin(request, std::numeric_limits<int>::max());
@@ -448,7 +448,7 @@ QString stateText(const AccessRequest &request)
         return withProgress(execution->text, {.status = request.status, .note = request.note});
     if (request.correctedById)
         return u"Withdrawn and replaced by the corrected request %1."_s.arg(
-            listedId(*request.correctedById));
+            shortIdOf(*request.correctedById));
     if (isOpen(request) || request.status == RequestStatus::Executed)
         return withProgress(start, request);
     // The server's progress text already starts with the status.
@@ -467,7 +467,7 @@ QString undoneText(const api::Undo &undo)
     QString text = u"on "_s + localTime(undo.at);
     if (!undo.requesterName.isEmpty())
         text += u" by "_s + undo.requesterName;
-    return undo.requestId ? text + u", in request "_s + listedId(*undo.requestId) : text;
+    return undo.requestId ? text + u", in request "_s + shortIdOf(*undo.requestId) : text;
 }
 
 void warnOfValues(const AccessRequest &request)
@@ -559,7 +559,7 @@ int reportFailure(const AccessRequest &response)
     if (response.status != RequestStatus::Failed)
         return exit_codes::done;
     printError(terminalSafe(
-        u"Request %1 failed. %2"_s.arg(listedId(response.id), response.failureReason).trimmed()));
+        u"Request %1 failed. %2"_s.arg(shortIdOf(response.id), response.failureReason).trimmed()));
     return exit_codes::refused;
 }
 
@@ -582,7 +582,7 @@ int showSubmitted(Session &session, const AccessRequest &request, bool suggestsW
         print(u"It replaces the earlier request for this secret. The rest of the set is "
               u"unchanged."_s);
     else if (request.correctsId)
-        print(u"Request %1 was withdrawn."_s.arg(listedId(*request.correctsId)));
+        print(u"Request %1 was withdrawn."_s.arg(shortIdOf(*request.correctsId)));
     printAccess(request);
     print(stateText(request));
     printDetails(request);
@@ -593,7 +593,7 @@ int showSubmitted(Session &session, const AccessRequest &request, bool suggestsW
     const bool needsLink = std::ranges::any_of(request.askedValues, [](const api::AskedValue &one) {
         return one.isByLink() && !one.enteredAt;
     });
-    const QString id = listedId(request.id);
+    const QString id = shortIdOf(request.id);
     if (request.isPending() && !request.lacksValues())
         print(u"Ask an approver to run: sbctl approve "_s + id);
     if (needsLink || suggestsWatch)

@@ -18,6 +18,8 @@ namespace sb::cli {
 /// remaining time.
 [[nodiscard]] QString statusText(const api::AccessRequest &request);
 
+/// Returns the first characters of an ID, by which people refer to a request or a set.
+[[nodiscard]] QString shortIdOf(const QUuid &id);
 /// Returns a title such as `1f0c9a77: change PASSWORD in shop/db`.
 [[nodiscard]] QString requestTitle(const api::AccessRequest &request);
 /// Returns lines that describe what happens to each key, or an empty list for a database user.

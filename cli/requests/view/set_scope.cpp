@@ -1,8 +1,8 @@
 #include "cli/requests/view/set_scope.h"
 
 #include "cli/core/named_objects.h"
-#include "cli/core/value_text.h"
 #include "cli/locks/own_orders.h"
+#include "cli/requests/view/request_view.h"
 #include "cli/terminal/output.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/core/uuid_text.h"
@@ -104,7 +104,7 @@ void noteSingleMember(const AccessRequest &request)
         printNote(terminalSafe(
             u"This only covers %1, one of a set of %2. To list the others, run: sbctl show %3"_s
                 .arg(request.shownName(), QString::number(request.set->size),
-                     shortenedId(core::toText(request.id)))));
+                     shortIdOf(request.id))));
 }
 
 void noteSingleMember(const Session &session, const QUuid &id)
@@ -119,20 +119,14 @@ void noteOtherMembers(const Session &session, const AccessRequest &request, cons
     if (!request.set)
         return;
     // The command itself has succeeded, so a failure here must not end it.
-    const auto set = fetchSet(session, request);
-    if (!set) {
-        noteSingleMember(request);
-        return;
-    }
-    QStringList lines;
-    for (const AccessRequest &member : set->members) {
-        if (member.id != request.id && isLeft(member))
-            lines.append(u"  %1  %2"_s.arg(shortenedId(core::toText(member.id)),
-                                           terminalSafe(member.shownName())));
-    }
-    if (!lines.isEmpty())
-        lines.prepend(heading);
-    std::ranges::for_each(lines, printNote);
+    auto set = fetchSet(session, request);
+    if (!set)
+        return noteSingleMember(request);
+    std::erase_if(set->members, [&](const AccessRequest &member) {
+        return member.id == request.id || !isLeft(member);
+    });
+    if (!set->members.empty())
+        std::ranges::for_each(QStringList{heading} + idAndNameLines(set->members), printNote);
 }
 
 } // namespace sb::cli

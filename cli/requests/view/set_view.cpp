@@ -1,6 +1,5 @@
 #include "cli/requests/view/set_view.h"
 
-#include "cli/core/value_text.h"
 #include "cli/requests/view/inbox_view.h"
 #include "cli/requests/view/key_view.h"
 #include "cli/requests/view/request_view.h"
@@ -101,7 +100,7 @@ QStringList failureLines(const VisibleSet &set, const QString &label)
                             : member.outcome.isEmpty()                    ? u"Failed"_s
                                                                           : u"Outcome unknown"_s;
         if (const QString text = memberFailureText(member); own == label && !text.isEmpty())
-            notes.add(u"%1 (%2)"_s.arg(member.shownName(), shortenedId(core::toText(member.id))),
+            notes.add(u"%1 (%2)"_s.arg(member.shownName(), shortIdOf(member.id)),
                       QStringList{terminalSafe(text)});
     }
     QStringList lines;
@@ -142,7 +141,7 @@ QString setTitle(const VisibleSet &set)
                            std::cmp_equal(set.members.size(), set.state.counts.total()) ||
                            std::ranges::contains(set.members, set.state.id, &AccessRequest::id);
     const QUuid id = seesFirst ? set.state.id : set.members.front().id;
-    const QString title = u"%1: %2"_s.arg(shortenedId(core::toText(id)), set.state.action);
+    const QString title = u"%1: %2"_s.arg(shortIdOf(id), set.state.action);
     const QString folder = std::cmp_equal(set.members.size(), set.state.size)
                                ? commonFolderOf(set.members)
                                : QString();
@@ -163,6 +162,14 @@ QStringList memberLines(const std::vector<AccessRequest> &members)
     return alignedLines(rows);
 }
 
+QStringList idAndNameLines(const std::vector<AccessRequest> &members)
+{
+    QStringList lines;
+    for (const AccessRequest &member : members)
+        lines.append(u"  %1  %2"_s.arg(shortIdOf(member.id), terminalSafe(member.shownName())));
+    return lines;
+}
+
 QStringList memberFailureLines(const VisibleSet &set)
 {
     return rejectionLines(set) + failureLines(set, u"Needs attention"_s) +
@@ -171,8 +178,7 @@ QStringList memberFailureLines(const VisibleSet &set)
 
 QString openUndoText(const QUuid &undoId)
 {
-    return u"An undo of this set is pending. To see it, run: sbctl show "_s +
-           shortenedId(core::toText(undoId));
+    return u"An undo of this set is pending. To see it, run: sbctl show "_s + shortIdOf(undoId);
 }
 
 void printSet(const VisibleSet &set)
@@ -183,8 +189,8 @@ void printSet(const VisibleSet &set)
         tags.removeAll(u"[Production]"_s);
         tags.removeAll(u"[%1]"_s.arg(statusText(member)));
         tags.prepend(memberChangeText(member));
-        rows.push_back({shortenedId(core::toText(member.id)), member.shownName(),
-                        statusText(member), tags.join(u' ').trimmed()});
+        rows.push_back({shortIdOf(member.id), member.shownName(), statusText(member),
+                        tags.join(u' ').trimmed()});
     }
     QStringList lines{u"Set "_s + setTitle(set)};
     for (const QString &line : alignedLines(rows))

@@ -35,6 +35,8 @@ struct VisibleSet
 /// Returns one aligned line per member, with its secret, what happens to its keys, and the results
 /// of the value checks.
 [[nodiscard]] QStringList memberLines(const std::vector<api::AccessRequest> &members);
+/// Returns one indented line per member, with its ID and its secret.
+[[nodiscard]] QStringList idAndNameLines(const std::vector<api::AccessRequest> &members);
 /// Describes the members that were rejected, need attention, have an unknown outcome or failed, in
 /// that order, so that the worst news ends up next to the prompt. Each text appears once.
 [[nodiscard]] QStringList memberFailureLines(const VisibleSet &set);

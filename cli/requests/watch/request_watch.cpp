@@ -1,6 +1,5 @@
 #include "cli/requests/watch/request_watch.h"
 
-#include "cli/core/value_text.h"
 #include "cli/locks/order_view.h"
 #include "cli/locks/own_orders.h"
 #include "cli/requests/view/key_view.h"
@@ -9,7 +8,6 @@
 #include "cli/terminal/terminal_text.h"
 #include "cli/terminal/text_width.h"
 #include "shared/client/backoff.h"
-#include "shared/core/uuid_text.h"
 
 #include <algorithm>
 #include <utility>
@@ -30,7 +28,7 @@ int showEnd(Session &session, const api::AccessRequest &request)
             return exit_codes::refused;
         printIndented(keyLinesOf(request));
         if (!request.isPatch())
-            print(u"Next: sbctl reveal "_s + shortenedId(core::toText(request.id)));
+            print(u"Next: sbctl reveal "_s + shortIdOf(request.id));
         return executionOf(request).value_or(OrderExecution()).exitCode;
     }
     if (session.form() == OutputForm::Json)
@@ -60,8 +58,8 @@ int showEndOfSet(Session &session, const api::AccessRequest &watched)
     QStringList lines;
     for (const api::AccessRequest &member : set.members) {
         if (isForPerson && member.status == api::RequestStatus::Executed && !member.isPatch())
-            lines.append(u"To see %1, run: sbctl reveal %2"_s.arg(
-                terminalSafe(member.shownName()), shortenedId(core::toText(member.id))));
+            lines.append(u"To see %1, run: sbctl reveal %2"_s.arg(terminalSafe(member.shownName()),
+                                                                  shortIdOf(member.id)));
     }
     lines += memberFailureLines(set);
     for (const QString &line : std::as_const(lines))

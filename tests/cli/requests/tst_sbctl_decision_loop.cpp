@@ -220,6 +220,18 @@ private Q_SLOTS:
         QCOMPARE(sent(u"request_ids").last().toArray(), QJsonArray{idAt(0)});
     }
 
+    void setWithNothingToDecideFailsEvenIfTheNamedMemberIsNotListed()
+    {
+        QJsonArray items = itemsOf(2, true);
+        items.removeFirst();
+        items[0] = with(items[0].toObject(), {{u"why_not"_s, u"Too late."_s}});
+        serve(previewOf(items));
+        Terminal terminal = open(u"approve --alike "_s + idAt(0));
+        QVERIFY2(terminal.has("Too late."), terminal.shown());
+        QCOMPARE(terminal.exitCode(), 6);
+        QCOMPARE(sent(u"seen"), QJsonArray());
+    }
+
     void typedAnswerDoesNotCarryOverToANewComment()
     {
         serve(previewOf(itemsOf(1), {warning(u"Odd."_s)}),

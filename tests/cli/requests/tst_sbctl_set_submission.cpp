@@ -5,6 +5,9 @@
 
 #include <atomic>
 
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
 #include <QSemaphore>
 #include <QTcpSocket>
 
@@ -40,6 +43,16 @@ ScriptedResponse forward(const QUrl &server, const ScriptedRequest &request)
     return response;
 }
 
+QByteArray withFirstMemberFailed(const QByteArray &body)
+{
+    QJsonArray members = QJsonDocument::fromJson(body).array();
+    QJsonObject first = members.first().toObject();
+    first.insert(u"status"_s, u"failed"_s);
+    first.insert(u"failure_reason"_s, u"It can't start."_s);
+    members.replace(0, first);
+    return QJsonDocument(members).toJson();
+}
+
 } // namespace
 
 class TestSbctlSetSubmission : public QObject
@@ -52,6 +65,7 @@ class TestSbctlSetSubmission : public QObject
     std::atomic<int> m_responsesToLose = 0;
     /// If set, the next submission's response waits for `m_release`.
     std::atomic<bool> m_holdsResponse = false;
+    std::atomic<bool> m_failsFirstMember = false;
     QSemaphore m_release;
     std::size_t m_earlierCalls = 0;
 
@@ -62,6 +76,8 @@ class TestSbctlSetSubmission : public QObject
             return response;
         if (m_holdsResponse.exchange(false) && !m_release.tryAcquire(1, deadlineMs))
             qFatal("The test didn't release the response");
+        if (m_failsFirstMember.exchange(false))
+            response.body = withFirstMemberFailed(response.body);
         response.cut = m_responsesToLose > 0 && m_responsesToLose-- > 0;
         return response;
     }
@@ -218,6 +234,14 @@ private Q_SLOTS:
         VERIFY_MATCH(output, u"(?s)^1 .*/B” can't be requested, so none"_s);
         QVERIFY2(!output.contains(u"requests["_s), qPrintable(output));
         QCOMPARE(m_site->requestCount(), before);
+    }
+
+    void anyMemberThatFailsRightAwayFailsTheCommand()
+    {
+        m_failsFirstMember = true;
+        VERIFY_MATCH(m_site->run(u"change /shop/prod/ --generate A --generate B --reason x"_s),
+                     u"(?s)^1 .*failed. It can't start."_s);
+        VERIFY_MATCH(m_site->run(u"request cancel "_s + newestSet()), u"^0 "_s);
     }
 
     void emptyValuesDoNotHideAPlaceholder()
