@@ -643,8 +643,8 @@ CREATE FUNCTION sb_is_reviewer_role(wanted uuid) RETURNS boolean
                          AND (r.approver_role_id = wanted OR r.further_groups @> jsonb_build_array(jsonb_build_object('role_id', wanted))));
     END $$;
 
--- Decides whether a set of changes can be released now. The set must be full, and its requester enabled. Every member must be pending,
--- not overdue, and have its own approvals (sb_has_approvals).
+-- Decides whether a set of changes can be released now. Its requester must be enabled. Every member must be pending, not overdue, and
+-- have its own approvals (sb_has_approvals).
 -- Last changed in 0132_sets.sql.
 CREATE FUNCTION sb_is_set_approved(wanted uuid) RETURNS boolean
     LANGUAGE plpgsql STABLE
@@ -658,14 +658,6 @@ CREATE FUNCTION sb_is_set_approved(wanted uuid) RETURNS boolean
     END IF;
     RETURN (SELECT bool_and((SELECT u.enabled FROM users u WHERE u.id = m.requester_id) AND sb_has_approvals(m))
             FROM access_requests m WHERE m.set_id = wanted AND m.status = 'pending');
-END $$;
-
--- Whether all requests of the member's set have been submitted.
--- Last changed in 0132_sets.sql.
-CREATE FUNCTION sb_is_set_full(member access_requests) RETURNS boolean
-    LANGUAGE plpgsql STABLE
-    AS $$ BEGIN
-    RETURN member.set_size = (SELECT count(*) FROM access_requests m WHERE m.set_id = member.set_id AND m.corrects_id IS NULL);
 END $$;
 
 -- Whether one of the SSH signatures contains one of the public keys. `keys` is a line of a lock file, or a list of such lines.
@@ -953,12 +945,12 @@ CREATE FUNCTION sb_may_vote(request access_requests, voter uuid) RETURNS boolean
     LANGUAGE sql STABLE
     AS $$ SELECT sb_voter_groups(request, voter) <> 0 $$;
 
--- Whether a pending member of a set belongs in inboxes. It doesn't until the set is full, or while it only waits for other members.
--- Last changed in 0132_sets.sql.
+-- Whether a pending member of a set belongs in inboxes. It doesn't while it only waits for other members.
+-- Last changed in 0139_whole_sets.sql.
 CREATE FUNCTION sb_member_needs_votes(member access_requests) RETURNS boolean
     LANGUAGE plpgsql STABLE
     AS $$ BEGIN
-    RETURN sb_is_set_full(member) AND (member.type = 'read' OR NOT sb_has_approvals(member));
+    RETURN member.type = 'read' OR NOT sb_has_approvals(member);
 END $$;
 
 -- The form in which unique indexes compare names, so that names which look alike count as one name. Removes invisible characters, turns
@@ -1068,26 +1060,21 @@ END $$;
 -- Trigger that queues the messages about a new request or a new status, in the same transaction, so that no service can forget them.
 -- Each channel of the request gets a message. `email:approvers` gets only the submission, for up to 50 people of each group.
 -- `email:requester` gets all but the submission. No submission is announced if the request needs no votes or still lacks a value.
--- Of the members of a set, only a correction in a full set is announced here. If a set ends before it's full, only its requester is told.
--- Last changed in 0132_sets.sql.
+-- Last changed in 0139_whole_sets.sql.
 CREATE FUNCTION sb_notify_of_request() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ DECLARE
         happened text := CASE WHEN TG_OP = 'INSERT' THEN 'submitted' ELSE NEW.status END;
     BEGIN
-        -- Approvers are asked only if they can vote. The server asks them when it takes the last missing value, or the last member of a set.
-        IF happened = 'submitted' AND (NEW.min_approvers = 0 OR sb_lacks_values(NEW)
-                                       OR NEW.set_id IS NOT NULL AND (NEW.corrects_id IS NULL OR NOT sb_is_set_full(NEW))) THEN
+        -- Approvers are asked only if they can vote. The server asks them when it takes the last missing value.
+        IF happened = 'submitted' AND (NEW.min_approvers = 0 OR sb_lacks_values(NEW)) THEN
             RETURN NULL;
         END IF;
-        -- A set that never became full was never announced, so only its requester is told that it has ended.
-        IF NEW.set_id IS NULL OR happened NOT IN ('cancelled', 'expired', 'rejected') OR sb_is_set_full(NEW) THEN
-            INSERT INTO notification_outbox (request_id, event, channel)
-            SELECT NEW.id, happened, told.channel
-            FROM jsonb_array_elements_text(NEW.notification_channels) AS told (channel)
-            WHERE told.channel NOT IN ('email:requester', 'email:approvers')
-            ON CONFLICT DO NOTHING;
-        END IF;
+        INSERT INTO notification_outbox (request_id, event, channel)
+        SELECT NEW.id, happened, told.channel
+        FROM jsonb_array_elements_text(NEW.notification_channels) AS told (channel)
+        WHERE told.channel NOT IN ('email:requester', 'email:approvers')
+        ON CONFLICT DO NOTHING;
         -- Requesters know that they have submitted. Service accounts have no mailbox.
         IF happened <> 'submitted' AND jsonb_exists(NEW.notification_channels, 'email:requester') THEN
             INSERT INTO notification_outbox (request_id, event, channel)
