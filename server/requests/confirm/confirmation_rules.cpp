@@ -21,7 +21,13 @@ QString stateFactOf(const DecisionFacts &facts, const AccessRequest &request)
 {
     if (facts.action == DecisionAction::Review)
         return request.isToReview() ? u"to review"_s : u"closed"_s;
-    return request.isPending() ? u"approvals %1"_s.arg(request.approveCount) : u"closed"_s;
+    if (!request.isPending())
+        return u"closed"_s;
+    // Nobody has confirmed a preview in which they couldn't decide.
+    const bool mayAct = facts.action == DecisionAction::Emergency
+                            ? request.mayUseEmergency.value_or(false)
+                            : request.mayDecide;
+    return (mayAct ? u"open with %1"_s : u"blocked with %1"_s).arg(request.approveCount);
 }
 
 bool isUnseen(const Concern &concern, const SeenToken &seen)

@@ -121,6 +121,19 @@ private Q_SLOTS:
         QVERIFY(isUnseen(approve({ids[0]}, seeing(shown))));
     }
 
+    void tokenFromBeforeTheCallerCouldVoteIsRefused()
+    {
+        m_broker->sql(
+            R"(INSERT INTO roles (name, permissions) VALUES ('reader', '["request.read_all"]'))");
+        const QUuid reader = m_broker->addUser(u"reader"_s, {u"reader"_s});
+        const QString id = m_broker->submitId(changeOf(m_refs[0]));
+        const QJsonObject shown = m_broker->preview({id}, {}, u"reader"_s);
+        QCOMPARE(m_broker->decide(u"approve"_s, {id}, u"reader"_s, seeing(shown)).error(),
+                 u"not_eligible"_s);
+        m_broker->grant(reader, approver, "{}");
+        QVERIFY(isUnseen(m_broker->decide(u"approve"_s, {id}, u"reader"_s, seeing(shown))));
+    }
+
     void hotfixToASecondKeyIsNew()
     {
         const QString id = m_broker->submitId(SetBroker::patchOf(m_refs[0], {u"K"_s, u"L"_s}));
