@@ -127,9 +127,9 @@ QString introductionOf(const Remark &remark, const QUuid &callerId)
         remark.authorId == callerId
             ? u"You"_s
             : withDoubledBraces(core::personText(remark.authorName, remark.authorEmail));
-    const QString earlier = u"an earlier request for this secret"_s;
+    const QString earlier = u"an earlier request for the same keys"_s;
     if (remark.isRejection && remark.authorId.isNull())
-        return u"An earlier request for this secret was rejected on %1:"_s.arg(
+        return u"An earlier request for the same keys was rejected on %1:"_s.arg(
             timePlaceholder(remark.at));
     if (remark.isRejection)
         return u"%1 rejected %2 on %3:"_s.arg(author, earlier, timePlaceholder(remark.at));

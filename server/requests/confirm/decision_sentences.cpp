@@ -95,8 +95,8 @@ QString endingEffectOf(const DecisionFacts &facts)
                    : u"This set is already approved. This stops every write that no agent has "
                      u"started yet. Secrets that were already written will not be restored."_s;
     if (facts.decidableCount() > 1)
-        return u"This closes all %1 requests. Anything that hasn't been written or revealed yet "
-               u"will be deleted from the server."_s.arg(facts.decidableCount());
+        return u"This closes %1 requests. Any values that they hold will be deleted from the "
+               u"server."_s.arg(facts.decidableCount());
     if (lead.isPending())
         return u"The request will be closed and can no longer be approved."_s +
                (lead.isPatch() && !lead.deletesOrRestores() && !lead.undoesId
