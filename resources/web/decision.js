@@ -4,7 +4,7 @@ import {decisionView} from './decision_view.js';
 import {h, setText} from './dom.js';
 import {NeedsReview, Slip, ask, field, pinnedField} from './forms.js';
 import {follow} from './notices.js';
-import {requesterName, withLocalTimes} from './request_text.js';
+import {withLocalTimes} from './request_text.js';
 import {reloadPage} from './router.js';
 import {counted} from './words.js';
 
@@ -12,13 +12,13 @@ const noSecrets = 'Visible to anyone who can see this request. Don\'t include se
 
 /**
  * The field for each action's comment or reason. `missing` is the error for an empty one, if it's required.
- * @type {Partial<Record<DecisionAction, {label: string, hint: (request: AccessRequest) => string, missing?: string}>>}
+ * @type {Partial<Record<DecisionAction, {label: string, hint: string, missing?: string}>>}
  */
 const textFields = {
-  approve: {label: 'Comment', hint: () => 'Optional. Visible to anyone who can see this request.'},
-  reject: {label: 'Reason', hint: (request) => `${requesterName(request)} will see your reason.`, missing: 'Enter a reason.'},
-  emergency: {label: 'Reason', hint: () => noSecrets, missing: 'Explain why this cannot wait.'},
-  review: {label: 'Comment', hint: () => noSecrets, missing: 'Describe what you found.'},
+  approve: {label: 'Comment', hint: 'Optional. Visible to anyone who can see this request.'},
+  reject: {label: 'Reason', hint: noSecrets, missing: 'Enter a reason.'},
+  emergency: {label: 'Reason', hint: noSecrets, missing: 'Explain why this cannot wait.'},
+  review: {label: 'Comment', hint: noSecrets, missing: 'Describe what you found.'},
 };
 
 /**
@@ -152,7 +152,7 @@ export async function decide(action, ids, {isAlone = false, note} = {}) {
     }
   }
 
-  const entry = textField && (isSingle || !textField.missing ? field : pinnedField)(textField.label, text, textField.hint(firstRequest));
+  const entry = textField && (isSingle || !textField.missing ? field : pinnedField)(textField.label, text, textField.hint);
   show(first, token);
   const closed = ask({...words, submit: label(1), fields: [note && h('p', {}, note), view.element, entry], action: send});
   drawButton();

@@ -8,6 +8,7 @@
 #include "cli/requests/commands/comment_commands.h"
 #include "cli/requests/commands/request_steps.h"
 #include "cli/requests/decide/decision_commands.h"
+#include "cli/requests/decide/decision_view.h"
 #include "cli/requests/view/inbox_view.h"
 #include "cli/requests/view/request_view.h"
 #include "cli/requests/view/set_scope.h"
@@ -145,10 +146,28 @@ void printCorrection(const api::Correction &correction)
         printComment(comment);
 }
 
-void printColleagueComments(const std::vector<api::AccessRequest> &members)
+/// Prints the comments and earlier rejections that a decision about the set would show. That leaves
+/// out reads that the caller can't decide, so those get each colleague's latest comment.
+void printSetComments(const Session &session, const VisibleSet &set,
+                      const api::AccessRequest &shown)
 {
-    for (const api::AccessRequest &member : members) {
-        if (member.colleagueComments.empty())
+    const bool isReview = shown.isToReview() && set.state.counts.pending == 0;
+    Concerns comments =
+        session
+            .orStop(session.tryCall(
+                session.requests().previewDecision,
+                {.action = isReview ? api::DecisionAction::Review : api::DecisionAction::Approve,
+                 .requestIds = {core::toText(shown.id)}}))
+            .concerns;
+    std::erase_if(comments, [](const auto &each) { return each.kind != "comment"_L1; });
+    // The shown request's own comments follow its fields.
+    QStringList coveredIds{core::toText(shown.id)};
+    for (const api::DecisionConcern &comment : comments)
+        coveredIds += comment.requestIds;
+    if (!comments.empty())
+        print(concernRows(comments, terminalWidth()).join(u'\n') + u'\n');
+    for (const api::AccessRequest &member : set.members) {
+        if (member.colleagueComments.empty() || coveredIds.contains(core::toText(member.id)))
             continue;
         printConfirmation({u"Comments on %1"_s.arg(terminalSafe(member.shownName()))}, true);
         std::ranges::for_each(member.colleagueComments, printComment);
@@ -175,11 +194,9 @@ int showOneRequest(Session &session, const Invocation &given)
             useWarningsOf(*explanation, request);
     }
     if (request.set && !isForPrograms(session)) {
-        VisibleSet set = session.orStop(fetchSet(session, request));
+        const VisibleSet set = session.orStop(fetchSet(session, request));
         printSet(set);
-        // This request's own comments follow its fields.
-        std::erase_if(set.members, [&](const api::AccessRequest &each) { return each.id == id; });
-        printColleagueComments(set.members);
+        printSetComments(session, set, request);
     }
     (void)showRequest(session, request);
     if (!isForPrograms(session) && request.commentCount > 0) {

@@ -104,6 +104,7 @@ private:
     [[nodiscard]] Confirmation confirmationOf(const QString &question) const;
     void show(const QStringList &rows);
     void showText(const QString &text);
+    void showLeftOut();
     void announceUpdate();
     void prepareQuestion(const Concerns &concerns);
 
@@ -171,6 +172,22 @@ void DecisionPrompt::showText(const QString &text)
         show(markedRows(shownText(text), m_width));
 }
 
+/// Says why the list lacks a request that the user asked for.
+void DecisionPrompt::showLeftOut()
+{
+    // For a set's approval, the server's notes already count the other members.
+    if (!m_asks || (m_request.set && !m_decision.isEnding()))
+        return;
+    for (const api::DecisionItem &item : m_preview.items) {
+        if (!item.isDecidable() &&
+            (m_decision.include != api::Inclusion::None || m_decision.isNamed(item.request)))
+            show(markedRows(u"  Not included: %1 for %2. %3"_s.arg(
+                                shortIdOf(item.request.id), terminalSafe(item.request.shownName()),
+                                shownText(item.whyNot)),
+                            m_width));
+    }
+}
+
 void DecisionPrompt::announceUpdate()
 {
     const bool goesOn = !m_asks && m_level != Concern::LikelyMistake;
@@ -230,6 +247,7 @@ Requests DecisionPrompt::confirmList()
         return selected;
     announceUpdate();
     show(listRows(m_decision, m_width));
+    showLeftOut();
     showText(m_preview.effectText);
     // A script that borrows the terminal for a likely mistake gets all of its requests or none.
     std::vector<OptInGroup> groups;

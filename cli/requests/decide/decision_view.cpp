@@ -140,9 +140,8 @@ QStringList reminderRows(Concerns concerns, std::optional<int> width)
     worst.quote = cutAtEnd(terminalSafe(worst.quote.simplified()), textCells);
     Rows rows(width, indent);
     rows.add(worst);
-    return QStringList{concerns.size() == 1
-                           ? u"As shown above:"_s
-                           : u"One of the %1 concerns shown above:"_s.arg(concerns.size())} +
+    return QStringList{concerns.size() == 1 ? u"As shown above:"_s
+                                            : u"One of the concerns shown above:"_s} +
            rows.take();
 }
 

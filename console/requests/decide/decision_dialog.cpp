@@ -211,9 +211,7 @@ void DecisionDialog::addTextField()
     const bool isComment = isOptional || m_action == DecisionAction::Review;
     const QString hint =
         isOptional ? tr("Optional. Visible to anyone who can see the request.")
-        : m_action == DecisionAction::Reject
-            ? tr("Visible to the requester.")
-            : tr("Visible to anyone who can see the request. Don't include secrets.");
+                   : tr("Visible to anyone who can see the request. Don't include secrets.");
     addField(u"/text"_s, isComment ? tr("&Comment") : tr("Reaso&n"), m_text);
     m_text->setAccessibleDescription(hint);
     QList<QWidget *> beside{makeLabel(TextRole::Muted, hint, this)};

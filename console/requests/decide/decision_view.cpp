@@ -1,5 +1,6 @@
 #include "console/requests/decide/decision_view.h"
 
+#include "console/requests/text/decision_text.h"
 #include "console/requests/view/request_view.h"
 #include "console/style/tr.h"
 #include "console/texts/key_text.h"
@@ -92,20 +93,6 @@ bool isCommentConcern(const DecisionConcern &concern)
 Tone toneOfConcern(const DecisionConcern &concern)
 {
     return concern.code == "deletes_secret"_L1 ? Tone::Bad : toneOfLevel(concern.level);
-}
-
-QString introductionOf(const DecisionConcern &concern)
-{
-    const QString text = oneLine(api::withLocalTimes(concern.text));
-    return concern.subject.isEmpty() ? text : u"%1: %2"_s.arg(oneLine(concern.subject), text);
-}
-
-void addConcernTo(Sentence &sentence, const DecisionConcern &concern)
-{
-    sentence.add(sentence.text.isEmpty() ? QString() : u"\n"_s)
-        .add(concern.isNew ? tr("New") + u" · "_s : QString(), Emphasis::Bold)
-        .add(introductionOf(concern), concern.quote.isEmpty() ? Emphasis::None : Emphasis::Bold)
-        .add(concern.quote.isEmpty() ? QString() : u'\n' + excerptOf(concern.quote));
 }
 
 /// Returns e.g. `comment, value problem`.

@@ -128,8 +128,7 @@ std::vector<Chip> chipsOfRow(const AccessRequest &first, const RequestBatch &bat
     for (const AccessRequest &request : batch.requests)
         addTags(request, chips);
     if (batch.different > 0)
-        addChip(chips, counted(batch.different, tr("is different"), tr("are different")),
-                Tone::Info);
+        addChip(chips, tr("%1 more listed separately").arg(batch.different), Tone::Info);
     if (batch.requests.empty() && isInSet(first))
         chips.push_back(chipOfMember(first));
     std::ranges::stable_sort(chips, std::greater(),

@@ -252,35 +252,30 @@ void RequestDetail::fetchMembers()
     m_areMembersDue = m_membersCall.isRunning();
     if (m_areMembersDue || !m_request.setId)
         return;
-    if (!isInSet(m_request) || m_request.set.value().counts.pending == 0)
-        return fetchSetMembers(m_session, *m_request.setId, m_membersCall, [this](auto response) {
-            m_setEffect.clear();
-            takeMembers(std::move(response));
-        });
-    // The preview of an approval has the members too, and puts those with a concern first.
+    // A preview has the members, with the most serious first, even if nothing is left to decide.
+    const bool isReview =
+        m_request.isToReview() && m_request.set && m_request.set->counts.pending == 0;
     m_session.requests().previewDecision(
-        {.requestIds = {core::toText(m_request.id)}}, m_membersCall,
-        [this](client::ApiResult<api::DecisionPreview> response) {
-            if (!response)
-                return takeMembers(client::apiFailure(response));
-            const bool mayApprove =
-                std::ranges::any_of(response->items, &api::DecisionItem::isDecidable);
-            m_setEffect =
-                mayApprove ? oneLine(api::withLocalTimes(response->effectText)) : QString();
-            SetMembers members;
-            for (api::DecisionItem &item : response->items) {
-                if (isInSet(item.request))
-                    members.push_back(std::move(item.request));
-            }
-            takeMembers(std::move(members));
-        });
+        {.action = isReview ? api::DecisionAction::Review : api::DecisionAction::Approve,
+         .requestIds = {core::toText(m_request.id)}},
+        m_membersCall, [this](auto response) { takeMembers(std::move(response)); });
 }
 
-void RequestDetail::takeMembers(client::ApiResult<SetMembers> response)
+void RequestDetail::takeMembers(client::ApiResult<api::DecisionPreview> response)
 {
     m_membersProblem = response ? QString() : problemText(response.error());
-    if (response)
-        m_members = std::move(*response);
+    if (response) {
+        const bool mayDecide =
+            std::ranges::any_of(response->items, &api::DecisionItem::isDecidable);
+        m_setEffect = mayDecide ? oneLine(api::withLocalTimes(response->effectText)) : QString();
+        m_members.clear();
+        for (api::DecisionItem &item : response->items) {
+            if (isInSet(item.request))
+                m_members.push_back(std::move(item.request));
+        }
+        m_setComments = std::move(response->concerns);
+        std::erase_if(m_setComments, [](const auto &each) { return each.kind != "comment"_L1; });
+    }
     // A set can be listed under a request that a correction has replaced.
     if (!m_members.empty() && isSet() && !isInSet(m_request))
         m_request = m_members.front();
@@ -300,6 +295,7 @@ void RequestDetail::showLoadError(const client::ApiError &error)
         m_timelineCall.cancel();
         m_membersCall.cancel();
         m_members.clear();
+        m_setComments.clear();
         m_request = {.id = m_request.id};
         m_batch = {};
         m_events.clear();
@@ -348,6 +344,7 @@ void RequestDetail::clear()
     m_timelineCall.cancel();
     m_membersCall.cancel();
     m_members.clear();
+    m_setComments.clear();
     m_membersProblem.clear();
     m_setEffect.clear();
     m_setCard->setUnfolded(false);
@@ -477,7 +474,7 @@ void RequestDetail::renderView()
     if (isSet()) {
         showHeadlineOfSet(headline(), m_batch.requests.front(),
                           m_request.set.value_or(api::RequestSet()));
-        m_view->showSet(m_members.empty() ? SetMembers{m_request} : m_members);
+        m_view->showSet(m_members.empty() ? SetMembers{m_request} : m_members, m_setComments);
     } else if (isBatch()) {
         showHeadlineOfBatch(headline(), m_batch, m_projectName);
         m_view->showBatch(m_batch);

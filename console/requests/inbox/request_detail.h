@@ -107,7 +107,7 @@ private:
     void fetch();
     void fetchTimeline();
     void fetchMembers();
-    void takeMembers(client::ApiResult<SetMembers> response);
+    void takeMembers(client::ApiResult<api::DecisionPreview> response);
     void showLoadError(const client::ApiError &error);
 
     Session &m_session;
@@ -117,6 +117,7 @@ private:
     api::AccessRequest m_row;
     RequestBatch m_batch;
     SetMembers m_members;
+    std::vector<api::DecisionConcern> m_setComments;
     QString m_membersProblem;
     /// What the user's approval of the set would do. Empty if they can't approve any member.
     QString m_setEffect;

@@ -197,4 +197,18 @@ ProgressText progressText(const AccessRequest &request, bool isOwn)
     return {text, hasGoneWrong ? Tone::Bad : Tone::Info};
 }
 
+QString introductionOf(const api::DecisionConcern &concern)
+{
+    const QString text = oneLine(api::withLocalTimes(concern.text));
+    return concern.subject.isEmpty() ? text : u"%1: %2"_s.arg(oneLine(concern.subject), text);
+}
+
+void addConcernTo(Sentence &sentence, const api::DecisionConcern &concern)
+{
+    sentence.add(sentence.text.isEmpty() ? QString() : u"\n"_s)
+        .add(concern.isNew ? tr("New") + u" · "_s : QString(), Emphasis::Bold)
+        .add(introductionOf(concern), concern.quote.isEmpty() ? Emphasis::None : Emphasis::Bold)
+        .add(concern.quote.isEmpty() ? QString() : u'\n' + excerptOf(concern.quote));
+}
+
 } // namespace sb::console

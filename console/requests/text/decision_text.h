@@ -2,6 +2,7 @@
 #pragma once
 
 #include "console/style/colours.h"
+#include "console/style/sentence.h"
 #include "shared/api/decision.h"
 
 namespace sb::console {
@@ -25,6 +26,11 @@ namespace sb::console {
 [[nodiscard]] QString noticeOfSubmissions(const std::vector<api::AccessRequest> &requests);
 /// States what happens with a request that the user has just sent.
 [[nodiscard]] QString submissionNotice(const api::AccessRequest &request);
+
+/// Returns the concern's text, after the names of its secrets.
+[[nodiscard]] QString introductionOf(const api::DecisionConcern &concern);
+/// Adds the concern on a new line, followed by an excerpt of its quotation.
+void addConcernTo(Sentence &sentence, const api::DecisionConcern &concern);
 
 struct ProgressText
 {

@@ -344,12 +344,12 @@ void RequestView::setRequest(const AccessRequest &request)
     m_card->setLines(linesOfKeys(request), std::move(rest));
 }
 
-void RequestView::showComments(const Sentence &comments)
+void RequestView::showComments(const Sentence &comments, Tone tone)
 {
     if (comments.text.isEmpty())
         m_comment->hide();
     else
-        m_comment->showMessage(Tone::Warning, comments);
+        m_comment->showMessage(tone, comments);
 }
 
 void RequestView::showBatch(const RequestBatch &batch)
@@ -366,10 +366,13 @@ void RequestView::showBatch(const RequestBatch &batch)
     showReasons(batch.requests, secrets);
 }
 
-void RequestView::showSet(const SetMembers &members)
+void RequestView::showSet(const SetMembers &members,
+                          const std::vector<api::DecisionConcern> &comments)
 {
     m_warnings->setWarnings(warningsOf(members), std::ssize(members));
-    showComments(commentsOnMembers(members));
+    const bool isSerious =
+        std::ranges::contains(comments, u"danger"_s, &api::DecisionConcern::level);
+    showComments(commentsOnMembers(members, comments), isSerious ? Tone::Bad : Tone::Warning);
     showReasons(members, {});
 }
 
@@ -380,7 +383,9 @@ void RequestView::showReasons(const std::vector<AccessRequest> &requests,
     for (QString &reason : reasons)
         reason = oneLine(reason);
     const QString allReasons = reasons.join(u'\n');
-    m_reason->setLines({}, {lineOfReason(requests.front(), allReasons)});
+    // An excerpt has no line breaks, so its reasons need another separator.
+    const QString shown = isLongQuote(allReasons) ? reasons.join(u" · "_s) : allReasons;
+    m_reason->setLines({}, {lineOfReason(requests.front(), shown)});
     m_card->setLines(items, {lineOfFullText(tr("Full reason"), allReasons)});
 }
 

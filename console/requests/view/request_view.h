@@ -7,6 +7,7 @@
 #include "console/requests/text/set_text.h"
 #include "console/requests/view/warning_notes.h"
 #include "console/widgets/banner.h"
+#include "shared/api/decision.h"
 
 namespace sb::console {
 
@@ -35,7 +36,7 @@ public:
     void setRequest(const api::AccessRequest &request);
     void showBatch(const RequestBatch &batch);
     /// Shows the reason, warnings and comments of all members, but doesn't list them.
-    void showSet(const SetMembers &members);
+    void showSet(const SetMembers &members, const std::vector<api::DecisionConcern> &comments);
 
     [[nodiscard]] Card &card() { return *m_card; }
 
@@ -43,7 +44,7 @@ Q_SIGNALS:
     void otherRequestWanted();
 
 private:
-    void showComments(const Sentence &comments);
+    void showComments(const Sentence &comments, Tone tone = Tone::Warning);
     void showReasons(const std::vector<api::AccessRequest> &requests,
                      const std::vector<CardLine> &items);
 

@@ -1,5 +1,6 @@
 #include "console/requests/view/set_members.h"
 
+#include "console/requests/text/decision_text.h"
 #include "console/style/tr.h"
 #include "shared/core/uuid_text.h"
 
@@ -55,10 +56,18 @@ void fetchSetMembers(Session &session, const QUuid &setId, client::CallSlot &slo
                             });
 }
 
-Sentence commentsOnMembers(const SetMembers &members)
+Sentence commentsOnMembers(const SetMembers &members,
+                           const std::vector<api::DecisionConcern> &previewed)
 {
     Sentence comments;
+    QStringList coveredIds;
+    for (const api::DecisionConcern &concern : previewed) {
+        addConcernTo(comments, concern);
+        coveredIds += concern.requestIds;
+    }
     for (const AccessRequest &member : members) {
+        if (coveredIds.contains(core::toText(member.id)))
+            continue;
         for (const api::Comment &comment : member.colleagueComments)
             comments.add(comments.text.isEmpty() ? QString() : u"\n"_s)
                 .add((comment.requestId == member.id
@@ -71,12 +80,9 @@ Sentence commentsOnMembers(const SetMembers &members)
     return comments;
 }
 
-std::vector<CardLine> linesOfMembers(SetMembers members, const QUuid &shown,
+std::vector<CardLine> linesOfMembers(const SetMembers &members, const QUuid &shown,
                                      const std::function<void(const QUuid &)> &open)
 {
-    std::ranges::stable_sort(members, {}, [](const AccessRequest &member) {
-        return statusOfMember(member).tone != Tone::Bad;
-    });
     std::vector<CardLine> lines;
     for (const AccessRequest &member : members) {
         const ShownStatus status = statusOfMember(member);

@@ -4,6 +4,7 @@
 #include "console/parts/card_line.h"
 #include "console/requests/text/set_text.h"
 #include "console/session/session.h"
+#include "shared/api/decision.h"
 
 namespace sb::console {
 
@@ -11,12 +12,13 @@ namespace sb::console {
 void fetchSetMembers(Session &session, const QUuid &setId, client::CallSlot &slot,
                      const client::ResponseCallback<SetMembers> &done);
 
-/// Returns the colleagues' comments on all members, each below a caption that names its secret.
-[[nodiscard]] Sentence commentsOnMembers(const SetMembers &members);
+/// Returns the comments from a preview. It has none for reads that the user can't decide, so those
+/// get each colleague's latest comment.
+[[nodiscard]] Sentence commentsOnMembers(const SetMembers &members,
+                                         const std::vector<api::DecisionConcern> &previewed);
 
-/// Returns a line for each member, with failures first. Each name is a link, except that of
-/// `shown`.
-[[nodiscard]] std::vector<CardLine> linesOfMembers(SetMembers members, const QUuid &shown,
+/// Returns a line for each member. Each name is a link, except that of `shown`.
+[[nodiscard]] std::vector<CardLine> linesOfMembers(const SetMembers &members, const QUuid &shown,
                                                    const std::function<void(const QUuid &)> &open);
 /// Returns a line that counts the members that the user can't see. It is empty if there are none.
 [[nodiscard]] CardLine lineOfHiddenMembers(const SetMembers &members);

@@ -197,7 +197,8 @@ private Q_SLOTS:
         const QString late = patch(u"g"_s);
         piped(u"developer"_s, u"request cancel "_s + ids[2]);
         terminal.type("y\n");
-        QVERIFY2(terminal.hasNext("Not approved. ") && terminal.hasNext("these 2 requests? [y/N]"),
+        QVERIFY2(terminal.hasNext("Not approved. ") && terminal.hasNext("Not included: ") &&
+                     terminal.hasNext("these 2 requests? [y/N]"),
                  terminal.shown());
         terminal.type("y\n");
         QCOMPARE(terminal.exitCode(), 6);

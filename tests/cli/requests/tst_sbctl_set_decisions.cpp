@@ -97,6 +97,17 @@ private Q_SLOTS:
         m_site->run("developer", u"request cancel "_s + ids[4]);
     }
 
+    void showListsEveryCommentOnTheSet()
+    {
+        const QStringList ids = m_site->changeTogether(freshNames(2));
+        for (const QString &text : {u"Objection"_s, u"Postscript"_s})
+            m_site->run("approver", u"request comment --text %1 %2"_s.arg(text, ids[1]));
+        m_site->run("developer", u"request comment --text Answer "_s + ids[1]);
+        VERIFY_MATCH(shownTo("admin", u"show "_s + ids[0]),
+                     uR"((?s)\| Objection.*\| Postscript.*\| Answer)"_s);
+        m_site->run("developer", u"request cancel "_s + ids[0]);
+    }
+
     void membersWithWarningsAreListedFirstAndConfirmedSeparately()
     {
         const QStringList names = freshNames(2) << u"/shop/prod/NEW1"_s << u"/shop/prod/NEW2"_s;
@@ -282,7 +293,8 @@ private Q_SLOTS:
         m_site->run("approver", u"reject --reason no "_s + ids[1]);
         QCOMPARE(m_site->states(ids), u"pending rejected pending pending"_s);
         const auto terminal = m_site->open("developer", u"request cancel "_s + ids[0]);
-        VERIFY_SHOWS(terminal, u"Withdraw 3 of the 4? [y/N]"_s);
+        VERIFY_SHOWS(terminal, u"Not included: "_s + ids[1].first(8), u"rejected."_s,
+                     u"Withdraw 3 of the 4? [y/N]"_s);
         terminal->type("y\n");
         VERIFY_SHOWS(terminal, u"You withdrew 3 of 3."_s);
         QCOMPARE(terminal->exitCode(), 0);

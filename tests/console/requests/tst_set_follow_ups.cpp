@@ -138,12 +138,17 @@ private Q_SLOTS:
         const QStringList refs = shop.addSecrets(u"shop/prod/db-"_s, 3);
         const QStringList ids = shop.submitSet(refs);
         shop.comment(ids[0], u"carla"_s, u"Do not approve"_s);
+        shop.comment(ids[1], u"carla"_s, u"Not sms"_s);
+        shop.comment(ids[1], u"carla"_s, u"Freeze ends Monday"_s);
         fixture.broker.approve(ids[1]);
         QCOMPARE(fixture.broker.post(u"/api/v1/requests/%1/approve"_s.arg(ids[2]), u"sam"_s).status,
                  200);
         shop.submit(refs[0], u"r7Tn2pXc"_s, {{u"corrects_id"_s, ids[0]}});
         InboxPage *inbox = inboxOf(fixture, u"approver"_s);
-        expectText(inbox, u"commented on the earlier request for "_s + refs[0]);
+        expectText(inbox, u"commented before the correction:\nDo not approve"_s);
+        expectText(inbox, u"For %1: "_s.arg(refs[0]));
+        expectText(inbox, u"commented:\nNot sms"_s);
+        expectText(inbox, u"commented:\nFreeze ends Monday"_s);
         expectText(inbox, u"corrected"_s);
         press(inbox, u"approve"_s);
         auto *dialog = fixture.dialog<console::DecisionDialog>();
