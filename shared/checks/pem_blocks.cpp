@@ -1,16 +1,11 @@
 #include "shared/checks/pem_blocks.h"
 
-#include "shared/core/base64_text.h"
+#include "shared/checks/pem_contents.h"
+#include "shared/codec/value_hints.h"
 
 #include <algorithm>
-#include <chrono>
-#include <ctime>
-#include <memory>
-#include <openssl/err.h>
-#include <openssl/x509v3.h>
+#include <array>
 #include <string_view>
-
-#include <QScopeGuard>
 
 namespace sb::checks {
 
@@ -18,9 +13,7 @@ namespace {
 
 constexpr auto notFound = std::string_view::npos;
 constexpr std::string_view beginOfBlock = "-----BEGIN ";
-constexpr std::string_view beginOfCertificate = "-----BEGIN CERTIFICATE-----";
 constexpr std::string_view dashes = "-----";
-constexpr std::size_t maxCertificateBytes = 16 * 1024;
 
 std::string_view charsOf(QByteArrayView text)
 {
@@ -48,36 +41,92 @@ void inspectLine(std::string_view line, CheckResult &result)
     result.set(isEscaped ? Trait::PemWithEscapedLineBreaks : Trait::PemWithoutLineBreaks);
 }
 
-/// Decodes the base64 between a block's first and last line.
-std::optional<core::SecretBytes> decodeCertificate(std::string_view body)
+/// Removes the first line from `rest`, and returns it with its line break.
+std::string_view takeLine(std::string_view &rest)
 {
-    core::SecretBytes digits((maxCertificateBytes + 2) / 3 * 4);
-    std::size_t count = 0;
-    for (const char character : body) {
-        if (character == '\n' || character == '\r' || character == ' ' || character == '\t')
-            continue;
-        if (count == digits.size())
-            return std::nullopt;
-        digits.data()[count++] = static_cast<unsigned char>(character);
-    }
-    auto der = core::bytesFromBase64(digits.view().substr(0, count));
-    if (!der || der->isEmpty() || der->size() > maxCertificateBytes)
-        return std::nullopt;
-    return der;
+    const std::size_t end = rest.find('\n');
+    const std::string_view line = rest.substr(0, end == notFound ? end : end + 1);
+    rest.remove_prefix(line.size());
+    return line;
 }
 
-std::optional<core::Timestamp> timestampOf(const ASN1_TIME *time)
+/// Other formats use the same markers around something that isn't PEM, such as PGP and OpenVPN.
+bool hasOpenSslLabel(std::string_view marker)
 {
-    std::tm parts{};
-    // Reject the year 0, because a Timestamp in that year can't be formatted.
-    if (ASN1_TIME_to_tm(time, &parts) != 1 || parts.tm_year + 1900 < 1)
-        return std::nullopt;
-    const std::chrono::sys_days day =
-        std::chrono::year(parts.tm_year + 1900) / (parts.tm_mon + 1) / parts.tm_mday;
-    const std::chrono::seconds sinceEpoch =
-        day.time_since_epoch() + std::chrono::hours(parts.tm_hour) +
-        std::chrono::minutes(parts.tm_min) + std::chrono::seconds(parts.tm_sec);
-    return core::Timestamp::fromSeconds(sinceEpoch.count());
+    constexpr auto labels = std::to_array<std::string_view>(
+        {"CERTIFICATE", "PRIVATE KEY", "PUBLIC KEY", "PARAMETERS", "X509 CRL", "PKCS7"});
+    return !marker.contains(" PGP ") &&
+           std::ranges::any_of(labels, [&](auto label) { return marker.contains(label); });
+}
+
+/// Also recognizes a marker that is indented, lacks hyphens or has typographic dashes.
+bool isMarker(std::string_view line, std::string_view word)
+{
+    line = withoutLeading(line, " \t");
+    const std::string_view rest = withoutLeading(line, "-–—");
+    return rest.size() < line.size() && rest.starts_with(word) &&
+           (line.starts_with(dashes) || hasOpenSslLabel(rest));
+}
+
+struct PemLayout
+{
+    /// The blocks that OpenSSL should be able to read.
+    std::vector<std::string_view> blocks = {};
+    bool isCutOff = false;
+};
+
+/// Returns no blocks for a configuration file, whose syntax decides what its blocks really contain.
+PemLayout layoutOf(std::string_view rest)
+{
+    PemLayout layout;
+    std::string_view begin;
+    bool hasOtherText = false;
+    while (!rest.empty()) {
+        const std::string_view line = takeLine(rest);
+        if (isMarker(line, "BEGIN ")) {
+            if (hasOtherText && (line.starts_with(' ') || line.starts_with('\t')))
+                return {};
+            layout.isCutOff |= !begin.empty();
+            // This is the only marker that has no END line (RFC 9580).
+            begin = line.contains("PGP SIGNED MESSAGE") ? std::string_view() : line;
+        } else if (isMarker(line, "END ")) {
+            layout.isCutOff |= begin.empty();
+            if (hasOpenSslLabel(begin))
+                layout.blocks.emplace_back(begin.data(), line.data() + line.size());
+            begin = {};
+        } else if (begin.empty()) {
+            if (line.contains(beginOfBlock))
+                return {};
+            hasOtherText |= !withoutLeading(line, " \t\r\n").empty();
+        }
+    }
+    layout.isCutOff |= !begin.empty();
+    return layout;
+}
+
+void recordPeriod(const PemContents &contents, bool isComplete, CheckResult &result)
+{
+    const std::vector<PemCertificate> &all = contents.certificates;
+    const bool isChain = !std::ranges::all_of(all, &PemCertificate::isCa);
+    if (!isChain && (all.size() != 1 || !isComplete))
+        return;
+    const auto firstToExpire = std::ranges::min_element(all, {}, &PemCertificate::notAfter);
+    result.set(Trait::Certificate);
+    result.set(pem_trait::caExpiresFirst, isChain && firstToExpire->isCa);
+    result.notBefore = std::ranges::max_element(all, {}, &PemCertificate::notBefore)->notBefore;
+    result.notAfter = firstToExpire->notAfter;
+}
+
+/// Returns nothing for a damaged value, or one with more blocks than a chain would have.
+PemContents pairableContentsOf(const core::SecretBytes &value)
+{
+    constexpr std::size_t maxChainBlocks = 10;
+    const PemLayout layout = layoutOf(value.view());
+    if (layout.blocks.empty() || layout.blocks.size() > maxChainBlocks || layout.isCutOff ||
+        !codec::isPlainText(value.view()))
+        return {};
+    PemContents contents = readPemBlocks(layout.blocks);
+    return contents.hasUnreadableBlock ? PemContents() : std::move(contents);
 }
 
 } // namespace
@@ -85,39 +134,56 @@ std::optional<core::Timestamp> timestampOf(const ASN1_TIME *time)
 void inspectPemLines(QByteArrayView text, CheckResult &result)
 {
     std::string_view rest = charsOf(text);
-    while (!rest.empty()) {
-        const std::size_t end = std::min(rest.size(), rest.find('\n'));
-        inspectLine(rest.substr(0, end), result);
-        rest.remove_prefix(std::min(rest.size(), end + 1));
-    }
+    while (!rest.empty())
+        inspectLine(takeLine(rest), result);
 }
 
-void inspectCertificate(QByteArrayView text, CheckResult &result)
+void inspectPemBlocks(QByteArrayView text, CheckResult &result)
 {
-    const std::size_t start = charsOf(text).find(beginOfCertificate);
-    if (start == notFound)
+    // These already say why the blocks can't be read.
+    if (result.has(Trait::PemWithoutLineBreaks) || result.has(Trait::PemWithEscapedLineBreaks))
         return;
-    const std::string_view rest = charsOf(text).substr(start + beginOfCertificate.size());
-    const std::size_t end = rest.find("-----END CERTIFICATE-----");
-    const auto der = end == notFound ? std::nullopt : decodeCertificate(rest.substr(0, end));
-    if (!der)
+    const PemLayout layout = layoutOf(charsOf(text));
+    result.set(pem_trait::cutOff, layout.isCutOff);
+    if (layout.blocks.empty())
         return;
-    // Errors left in the thread's queue would be blamed on its next TLS call.
-    const auto clearErrors = qScopeGuard(ERR_clear_error);
-    const unsigned char *bytes = der->data();
-    const std::unique_ptr<X509, decltype(&X509_free)> certificate(
-        d2i_X509(nullptr, &bytes, static_cast<long>(der->size())), X509_free);
-    if (!certificate)
-        return;
-    if (rest.find(beginOfCertificate, end) != notFound && X509_check_ca(certificate.get()) != 0)
-        return;
-    const auto notBefore = timestampOf(X509_get0_notBefore(certificate.get()));
-    const auto notAfter = timestampOf(X509_get0_notAfter(certificate.get()));
-    if (!notBefore || !notAfter)
-        return;
-    result.set(Trait::Certificate);
-    result.notBefore = *notBefore;
-    result.notAfter = *notAfter;
+    const PemContents contents = readPemBlocks(layout.blocks);
+    result.set(pem_trait::unreadable, contents.hasUnreadableBlock);
+    result.set(pem_trait::partlyChecked, contents.hasSkippedBlock);
+    const bool isComplete =
+        !layout.isCutOff && !contents.hasUnreadableBlock && !contents.hasSkippedBlock;
+    recordPeriod(contents, isComplete, result);
+    const auto isMismatched = [&](const PrivateKey &key) {
+        return key && !contents.hasCertificateFor(key);
+    };
+    result.set(pem_trait::keyMismatch, isComplete && !contents.certificates.empty() &&
+                                           std::ranges::any_of(contents.keys, isMismatched));
+}
+
+std::optional<std::size_t> findMismatchedKey(std::span<const core::SecretBytes *const> values)
+{
+    if (values.size() < 2)
+        return std::nullopt;
+    PemContents all;
+    std::size_t keyIndex = 0;
+    int leaves = 0;
+    for (std::size_t at = 0; at < values.size(); ++at) {
+        PemContents one = pairableContentsOf(*values[at]);
+        if (one.keys.empty()) {
+            leaves += std::ranges::any_of(one.certificates, &PemCertificate::isLeaf) ? 1 : 0;
+            all.hasSkippedBlock |= one.hasSkippedBlock;
+            std::ranges::move(one.certificates, std::back_inserter(all.certificates));
+        } else if (one.certificates.empty()) {
+            keyIndex = at;
+            std::ranges::move(one.keys, std::back_inserter(all.keys));
+        }
+        if (leaves > 1 || all.keys.size() > 1 || all.hasSkippedBlock)
+            return std::nullopt;
+    }
+    if (leaves == 0 || all.keys.empty() || !all.keys.front() ||
+        all.hasCertificateFor(all.keys.front()))
+        return std::nullopt;
+    return keyIndex;
 }
 
 } // namespace sb::checks

@@ -44,6 +44,7 @@ bool isPlaceholder(std::string_view text)
     static const QRegularExpression placeholder(
         QRegularExpression::anchoredPattern(
             uR"((change|replace|fix)[-_ ]?me|to[-_ ]?do|tbd|placeholder|example|dummy|x{3,}|<[\w .-]+>|)"
+            uR"(\$\{[a-z_]\w*\}|\*{3,}|)"
             uR"(your[-_ ]([a-z]+[-_ ])*(key|token|secret|password|value|id|here))"_s),
         QRegularExpression::CaseInsensitiveOption);
     if (text.size() > maxLength)
@@ -129,7 +130,7 @@ void inspectLayout(std::string_view text, CheckResult &result)
     result.set(Trait::Quotes, isWrappedInQuotes(isOneLine ? content : text));
     result.set(Trait::MalformedJson, isIntendedAsJson(text));
     inspectPemLines(bytesOf(text), result);
-    inspectCertificate(bytesOf(text), result);
+    inspectPemBlocks(bytesOf(text), result);
 }
 
 void inspectText(std::string_view text, CheckResult &result)

@@ -1,4 +1,5 @@
 // Turns the result of the value checks into findings that people can read.
+#include "shared/checks/pem_blocks.h"
 #include "shared/checks/value_checks.h"
 #include "shared/core/timestamp_text.h"
 
@@ -32,6 +33,12 @@ constexpr auto traitTexts = std::to_array<TraitText>({
      u"PEM block is missing line breaks"},
     {Trait::PemWithEscapedLineBreaks, u"pem_escaped_line_breaks", problemLevel,
      u"PEM block has “\\n” instead of line breaks"},
+    {pem_trait::cutOff, u"pem_cut_off", problemLevel, u"PEM block is cut off"},
+    {pem_trait::unreadable, u"pem_unreadable", problemLevel, u"PEM block cannot be read"},
+    {pem_trait::keyMismatch, u"key_mismatch", problemLevel,
+     u"private key does not match the certificate"},
+    {pem_trait::keyMismatchInChange, u"key_mismatch", problemLevel,
+     u"private key does not match the certificate in this change"},
     {Trait::LeadingLineBreak, u"leading_line_break", problemLevel, u"starts with a line break"},
     {Trait::TrailingLineBreak, u"trailing_line_break", problemLevel, u"ends with a line break"},
     {Trait::OuterSpace, u"outer_space", problemLevel, u"starts or ends with a space"},
@@ -39,6 +46,7 @@ constexpr auto traitTexts = std::to_array<TraitText>({
      u"contains invisible characters"},
     {Trait::Quotes, u"quoted", problemLevel, u"is wrapped in quotes"},
     {Trait::ByteOrderMark, u"byte_order_mark", problemLevel, u"starts with a byte order mark"},
+    {pem_trait::partlyChecked, u"pem_not_checked", infoLevel, u"PEM block could not be checked"},
     {Trait::Binary, u"binary", infoLevel, u"binary"},
     {Trait::WindowsLineEndings, u"windows_line_endings", infoLevel, u"has Windows line endings"},
 });
@@ -58,8 +66,10 @@ api::ValueFinding certificateFinding(const QString &keyName, const CheckResult &
             .level = level.toString(),
             .text = text.arg(QString::fromLatin1(core::toTextTs(date)).section(u'T', 0, 0))};
     };
+    const QString subject =
+        result.has(pem_trait::caExpiresFirst) ? u"CA certificate in the chain"_s : u"certificate"_s;
     if (now > result.notAfter)
-        return finding(u"certificate_expired"_s, problemLevel, u"certificate expired on %1"_s,
+        return finding(u"certificate_expired"_s, problemLevel, subject + u" expired on %1"_s,
                        result.notAfter);
     if (now.plusSeconds(clockSkewSeconds) < result.notBefore)
         return finding(u"certificate_not_yet_valid"_s, problemLevel,
@@ -69,8 +79,8 @@ api::ValueFinding certificateFinding(const QString &keyName, const CheckResult &
     const std::int64_t left = result.notAfter.seconds() - now.seconds();
     if (left < soonSeconds && 3 * left < result.notAfter.seconds() - result.notBefore.seconds())
         return finding(u"certificate_expires_soon"_s, problemLevel,
-                       u"certificate expires soon, on %1"_s, result.notAfter);
-    return finding(u"certificate_expiry"_s, infoLevel, u"certificate expires on %1"_s,
+                       subject + u" expires soon, on %1"_s, result.notAfter);
+    return finding(u"certificate_expiry"_s, infoLevel, subject + u" expires on %1"_s,
                    result.notAfter);
 }
 
@@ -80,8 +90,14 @@ std::vector<api::ValueFinding> findingsOf(const QString &keyName, const CheckRes
                                           core::Timestamp now)
 {
     std::vector<api::ValueFinding> findings;
-    if (result.has(Trait::Certificate))
-        findings.push_back(certificateFinding(keyName, result, now));
+    if (result.has(Trait::Certificate)) {
+        // An expiry date suggests that the value works, so show it only if every block loaded.
+        const bool loads = !result.has(pem_trait::cutOff) && !result.has(pem_trait::unreadable) &&
+                           !result.has(pem_trait::partlyChecked) &&
+                           !result.has(pem_trait::keyMismatch);
+        if (auto dates = certificateFinding(keyName, result, now); loads || dates.isProblem())
+            findings.push_back(std::move(dates));
+    }
     for (const TraitText &one : traitTexts) {
         if (result.has(one.trait))
             findings.push_back({.keyName = keyName,
@@ -91,6 +107,13 @@ std::vector<api::ValueFinding> findingsOf(const QString &keyName, const CheckRes
     }
     std::ranges::stable_partition(findings, &api::ValueFinding::isProblem);
     return findings;
+}
+
+api::ValueFinding mismatchedKeyFinding(const QString &keyName)
+{
+    CheckResult result;
+    result.set(pem_trait::keyMismatchInChange);
+    return findingsOf(keyName, result, {}).front();
 }
 
 } // namespace sb::checks

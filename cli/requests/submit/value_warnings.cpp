@@ -2,6 +2,7 @@
 
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/store_rules.h"
+#include "shared/checks/pem_blocks.h"
 #include "shared/checks/value_checks.h"
 #include "shared/core/clock.h"
 
@@ -52,10 +53,15 @@ void confirmValues(Session &session, const Invocation &given, const QString &pro
                    const std::function<QString(const QString &key)> &nameOf)
 {
     QStringList lines;
+    std::vector<const core::SecretBytes *> all;
     for (const client::PatchValue &each : values.all()) {
+        all.push_back(&each.value);
         if (!each.value.isEmpty())
             lines += valueMistakes(providerType, nameOf(each.keyName), each.value);
     }
+    if (const auto key = checks::findMismatchedKey(all))
+        lines.append(terminalSafe(u"Check the value of %1: %2"_s.arg(
+            nameOf(values.all()[*key].keyName), checks::mismatchedKeyFinding({}).text)));
     confirmWarnings(session, given, lines, Concern::LikelyMistake);
 }
 

@@ -6,6 +6,7 @@
 #include "console/style/tr.h"
 #include "console/texts/key_text.h"
 #include "shared/api/provider_types.h"
+#include "shared/checks/pem_blocks.h"
 #include "shared/checks/value_checks.h"
 #include "shared/lock/plain_values.h"
 
@@ -23,10 +24,14 @@ QStringList valueProblems(const std::vector<client::PatchValue> &values)
     QStringList lines;
     // List empty values last, because a file can have so many that they would hide the others.
     QStringList empty;
+    std::vector<const core::SecretBytes *> all;
     for (const client::PatchValue &each : values) {
+        all.push_back(&each.value);
         if (!each.generate && !each.isKept && !each.isRemoved && !each.ask)
             (each.value.isEmpty() ? empty : lines) += valueProblems(each.keyName, each.value);
     }
+    if (const auto key = checks::findMismatchedKey(all))
+        lines += problemLines({checks::mismatchedKeyFinding(values[*key].keyName)});
     return lines + empty;
 }
 

@@ -6,7 +6,11 @@
 #include "server/requests/values/asked_value_rules.h"
 #include "server/requests/values/secret_wrap_repository.h"
 #include "shared/api/store_rules.h"
+#include "shared/checks/pem_blocks.h"
 #include "shared/codec/value_hints.h"
+
+#include <chrono>
+#include <thread>
 
 namespace sb::services {
 
@@ -42,6 +46,37 @@ core::Result<void> refuseProblemValues(const ValueChecker &checker, const Submis
             sent.push_back({.value = value.value, .pointer = value.pointer});
     }
     return checker.refuseProblems(sent);
+}
+
+void recordKeyMatch(const ValueChecker &checker, std::span<domain::SecretWrap> wraps,
+                    std::span<const SubmittedValue> kept, const Submission &submission)
+{
+    // There are no results if the checks are off.
+    if (wraps.empty() || wraps.front().checkResult.isEmpty())
+        return;
+    // Much longer than a comparison takes. The caller may not know the kept values, and shouldn't
+    // learn from the call's duration whether one is a key or a certificate.
+    const auto paddedEnd = std::chrono::steady_clock::now() + std::chrono::milliseconds(100);
+    std::vector<const core::SecretBytes *> values;
+    for (const SubmittedValue &value : kept)
+        values.push_back(&value.value);
+    for (const SubmittedValue &value : submission.values) {
+        if (value.hasValue())
+            values.push_back(&value.value);
+    }
+    const auto mismatched = checks::findMismatchedKey(values);
+    for (std::size_t at = 0; at < wraps.size(); ++at) {
+        if (at >= kept.size() && at != mismatched)
+            continue;
+        checks::CheckResult verdict;
+        verdict.set(checks::pem_trait::keyMismatchInChange);
+        checks::CheckResult result = checker.resultOf(wraps[at]).value();
+        result.traits &= ~verdict.traits;
+        result.set(checks::pem_trait::keyMismatchInChange, at == mismatched);
+        checker.addResult(wraps[at], *values[at], result);
+    }
+    if (!kept.empty())
+        std::this_thread::sleep_until(paddedEnd);
 }
 
 bool hasRoomFor(storage::Transaction &tx, const QUuid &requesterId, qint64 bytes)

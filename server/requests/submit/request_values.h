@@ -7,9 +7,12 @@
 #include "server/requests/values/secret_wrap.h"
 #include "shared/api/access_request.h"
 
+#include <span>
+
 namespace sb::services {
 
 struct Submission;
+struct SubmittedValue;
 class ValueChecker;
 
 /// The Retry-After value to send when `hasRoomFor` returns false.
@@ -24,6 +27,12 @@ inline constexpr int secondsUntilRoom = 60;
 /// mistakes. Kept values aren't checked, because the caller may not know them.
 [[nodiscard]] core::Result<void> refuseProblemValues(const ValueChecker &checker,
                                                      const Submission &submission);
+
+/// Records in the wraps' check results whether the change's private key matches its certificate,
+/// replacing the verdict that a kept value had in the corrected request. `wraps` holds the kept
+/// values, followed by the entered ones.
+void recordKeyMatch(const ValueChecker &checker, std::span<domain::SecretWrap> wraps,
+                    std::span<const SubmittedValue> kept, const Submission &submission);
 
 /// Limits each requester to 64 MiB of stored values, so that nobody can fill the database. New
 /// values totaling 64 KiB or less are always accepted.

@@ -3,6 +3,7 @@
 #include "server/platform/transactions/fingerprint_key.h"
 #include "server/requests/values/secret_wrap_repository.h"
 #include "server/requests/values/value_check_rules.h"
+#include "shared/checks/pem_blocks.h"
 #include "shared/core/clock.h"
 
 namespace sb::services {
@@ -37,12 +38,17 @@ core::Result<void> ValueChecker::refuseProblems(std::span<const SentValue> value
     const core::Timestamp now = core::SystemClock().now();
     core::Error error{.code = core::ErrorCode::PreconditionFailed,
                       .message = u"Nothing was saved because a value looks like a mistake."_s};
+    std::vector<const core::SecretBytes *> all;
     for (const SentValue &sent : values) {
+        all.push_back(&sent.value);
         for (const api::ValueFinding &finding : checks::checkValue({}, sent.value, now)) {
             if (finding.isProblem())
                 error.details.push_back({.pointer = sent.pointer, .detail = finding.text});
         }
     }
+    if (const auto key = checks::findMismatchedKey(all))
+        error.details.push_back(
+            {.pointer = values[*key].pointer, .detail = checks::mismatchedKeyFinding({}).text});
     return error.details.empty() ? core::Result<void>() : core::failure(std::move(error));
 }
 

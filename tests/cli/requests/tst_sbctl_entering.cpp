@@ -2,6 +2,7 @@
 // looks like a mistake.
 #include "tests/cli/requests/folder_site.h"
 #include "tests/support/sample_certificates.h"
+#include "tests/support/sample_keys.h"
 
 #include <QDir>
 
@@ -111,6 +112,15 @@ private Q_SLOTS:
         VERIFY_MATCH(m_site->sbctl.shownBy(u"developer"_s,
                                            u"change files:db --reason x --value-file K="_s + file),
                      u"Note on the value of K: .*2100-01-01"_s);
+    }
+
+    void certificateWithTheWrongKeyStopsScripts()
+    {
+        const QString line =
+            u"change files:db --reason x --value-file CRT=%1 --value-file KEY=%2"_s;
+        VERIFY_MATCH(run(line.arg(m_site->fileWith(SampleKey().certificate()),
+                                  m_site->fileWith(SampleKey().pem()))),
+                     u"(?s)^6 .*Check the value of KEY: private key does not match"_s);
     }
 
     void folderChangePromptsOnceForAllValueProblems()

@@ -1,6 +1,7 @@
 // Doubtful values are pointed out to whoever enters them and to approvers, in the right colour.
 #include "console/forms/confirm_dialog.h"
 #include "console/requests/decide/decision_dialog.h"
+#include "console/requests/fields/value_question.h"
 #include "console/requests/inbox/inbox_page.h"
 #include "console/requests/submit/asked_value_dialogs.h"
 #include "console/requests/submit/change_several_dialog.h"
@@ -10,6 +11,7 @@
 #include "tests/console/support/sample_sets.h"
 #include "tests/console/support/settle.h"
 #include "tests/support/sample_certificates.h"
+#include "tests/support/sample_keys.h"
 #include "tests/support/services/secret_rows.h"
 
 #include <QJsonDocument>
@@ -130,6 +132,18 @@ class TestConsoleValues : public QObject
     }
 
 private Q_SLOTS:
+
+    void certificateWithTheWrongKeyIsAProblem()
+    {
+        std::vector<client::PatchValue> values;
+        const auto add = [&](const QString &key, QByteArray pem) {
+            values.push_back({.keyName = key, .value = core::SecretBytes::takeFrom(pem)});
+        };
+        add(u"CRT"_s, test::SampleKey().certificate());
+        add(u"KEY"_s, test::SampleKey().pem());
+        QCOMPARE(console::valueProblems(values),
+                 QStringList{u"KEY: private key does not match the certificate in this change"_s});
+    }
 
     void eachBadValueIsShownToTheRequesterAndTheApprover()
     {

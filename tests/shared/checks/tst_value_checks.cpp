@@ -1,10 +1,13 @@
 // The value checks report common mistakes, and raise no alarm for good values.
+#include "shared/checks/pem_blocks.h"
 #include "shared/checks/value_checks.h"
 #include "tests/support/cpu_time.h"
 #include "tests/support/sample_certificates.h"
+#include "tests/support/sample_keys.h"
 
 #include <functional>
 #include <map>
+#include <openssl/err.h>
 
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -100,12 +103,14 @@ void addTextRows()
         row(text, text, "");
     row("byte order mark", u"\ufeffa\r\nb"_s.toUtf8(), "byte_order_mark! windows_line_endings");
     row("only a byte order mark", "\xef\xbb\xbf", "byte_order_mark!");
-    for (const char *text : {"ChangeMe", "CHANGE_ME", "todo", "xxxx", "<token>", "<your API key>",
-                             "your-api-key", "YOUR_TOKEN_HERE", "dummy", "example"})
+    for (const char *text :
+         {"ChangeMe", "CHANGE_ME", "todo", "xxxx", "<token>", "<your API key>", "your-api-key",
+          "YOUR_TOKEN_HERE", "dummy", "example", "${DB_PASSWORD}", "********"})
         row(text, text, "placeholder!");
     row("placeholder and line feed", "changeme\n", "placeholder! trailing_line_break!");
-    for (const char *text : {"https://example.com", "mastodon", "a8xxxx9Qz", "changeme-7Qx",
-                             "<a>b</a>", "your-horse-battery-staple", "changeit"})
+    for (const char *text :
+         {"https://example.com", "mastodon", "a8xxxx9Qz", "changeme-7Qx", "<a>b</a>",
+          "your-horse-battery-staple", "changeit", "*", "${HOST}:5432", "a***"})
         row(text, text, "");
 }
 
@@ -134,7 +139,7 @@ void addJsonRows()
 
 void addPemRows()
 {
-    const QByteArray key = blockOf("PRIVATE KEY", QByteArray(100, 'k'));
+    const QByteArray key = test::SampleKey().pem();
     const QByteArray escaped = replaced(key, "\n", "\\n");
     row("private key", key, "");
     row("PEM with spaces", replaced(key, "\n", " ").trimmed(), "pem_missing_line_breaks!");
@@ -152,7 +157,7 @@ void addPemRows()
     const QByteArray expiredCa = certificateFor(-900, -1, true);
     row("good certificate", good, "certificate_expiry");
     row("expired", expired, "certificate_expired!");
-    row("expired, after its key", key + expired, "certificate_expired!");
+    row("expired, after another key", key + expired, "certificate_expired! key_mismatch!");
     row("expired, with CR LF", replaced(expired, "\n", "\r\n"),
         "certificate_expired! windows_line_endings");
     row("not yet valid", certificateFor(1, 90), "certificate_not_yet_valid!");
@@ -163,15 +168,114 @@ void addPemRows()
     row("2 of 6 days left", certificateFor(-4, 2), "certificate_expiry");
     row("1 of 6 days left", certificateFor(-5, 1), "certificate_expires_soon!");
     row("expired leaf in a chain", expired + certificateFor(-9, 900, true), "certificate_expired!");
-    row("good leaf in a chain", good + expiredCa, "certificate_expiry");
+    row("expired intermediate", good + expiredCa, "certificate_expired!");
+    row("expired leaf after its CAs", certificateFor(-9, 900, true).repeated(2) + expired,
+        "certificate_expired!");
+    row("future intermediate", good + certificateFor(1, 900, true), "certificate_not_yet_valid!");
+    row("good chain", good + certificateFor(-9, 900, true), "certificate_expiry");
     row("bundle of CAs", expiredCa + expiredCa, "");
     row("single CA", expiredCa, "certificate_expired!");
     row("just under 16 KiB", test::pemOf({.notAfter = 1, .padding = 16'000}),
         "certificate_expired!");
-    row("over 16 KiB", test::pemOf({.notAfter = 1, .padding = 16'384}), "");
-    row("unreadable certificate", blockOf("CERTIFICATE", "not DER"), "");
-    row("empty certificate", blockOf("CERTIFICATE", ""), "");
-    row("certificate without an end", expired.chopped(26), "");
+    row("over 16 KiB", test::pemOf({.notAfter = 1, .padding = 16'384}), "pem_not_checked");
+    row("256 blocks", good.repeated(256), "certificate_expiry");
+    row("257 blocks", good.repeated(257), "pem_not_checked");
+}
+
+void addDamagedPemRows()
+{
+    const QByteArray good = certificateFor(-1, 89);
+    const QByteArray key = test::SampleKey().pem();
+    row("unreadable certificate", blockOf("CERTIFICATE", "not DER"), "pem_unreadable!");
+    row("empty certificate", blockOf("CERTIFICATE", ""), "pem_unreadable!");
+    row("unreadable intermediate", good + blockOf("CERTIFICATE", "not DER"), "pem_unreadable!");
+    for (const char *label : {"PRIVATE KEY", "RSA PRIVATE KEY", "ENCRYPTED PRIVATE KEY"})
+        row(label, blockOf(label, "not DER"), "pem_unreadable!");
+    row("certificate without an end", good.chopped(26), "pem_cut_off!");
+    row("certificate without a start", good.sliced(28), "pem_cut_off!");
+    row("cut-off key before a certificate", key.first(93) + good, "pem_cut_off!");
+    row("cut-off intermediate", good + good.first(100), "pem_cut_off!");
+    row("cut-off END line", good.chopped(4), "pem_unreadable!");
+    row("missing line", QByteArray(good).remove(93, 65), "pem_unreadable!");
+    row("indented lines", replaced(good.trimmed(), "\n", "\n  "), "pem_unreadable!");
+    row("indented intermediate", good + "  " + good, "pem_unreadable!");
+    row("blank lines", replaced(good, "\n", "\n\n"), "pem_unreadable!");
+    row("one blank line", QByteArray(key).insert(93, '\n'), "pem_unreadable!");
+    row("missing hyphen", good.sliced(1), "pem_unreadable!");
+    row("typographic dashes", replaced(good, "-----", "—–"), "pem_unreadable!");
+    row("no final line break", good.trimmed(), "certificate_expiry");
+    row("text around blocks", "Bag Attributes\n    id: 1\n" + good + "bye\n", "certificate_expiry");
+    row("chain in a .env file", "A=\"" + good + good.trimmed() + "\"\n", "");
+    row("chain in YAML", "a: |\n  " + replaced(good + good, "\n", "\n  ") + '\n', "");
+    row("signed PGP message",
+        "-----BEGIN PGP SIGNED MESSAGE-----\n\nhi\n-----BEGIN PGP SIGNATURE-----\n\nAAAA\n=AAAA\n"
+        "-----END PGP SIGNATURE-----\n",
+        "");
+    row("PGP key",
+        "-----BEGIN PGP PRIVATE KEY BLOCK-----\n\nAAAA\n=AAAA\n-----END PGP PRIVATE KEY BLOCK-----",
+        "");
+    row("NATS credentials", "-----BEGIN NATS USER JWT-----\na.b\n------END NATS USER JWT------",
+        "");
+    row("SSH2 key", "---- BEGIN SSH2 PUBLIC KEY ----\nAAAA\n---- END SSH2 PUBLIC KEY ----\n", "");
+}
+
+/// Returns a DER element with 256 to 65,535 bytes of content.
+QByteArray longElement(char tag, const QByteArray &content)
+{
+    return QByteArray(1, tag) + '\x82' + static_cast<char>(content.size() >> 8) +
+           static_cast<char>(content.size() & 0xff) + content;
+}
+
+/// To decode this PKCS #8 key, OpenSSL would exponentiate with numbers of 32,000 bits.
+QByteArray hugeDsaKey()
+{
+    const QByteArray number = longElement(2, QByteArray(4000, '\x7f'));
+    const QByteArray parameters =
+        longElement(0x30, number + QByteArray::fromHex("020107") + QByteArray::fromHex("020103"));
+    const QByteArray algorithm =
+        longElement(0x30, QByteArray::fromHex("06072a8648ce380401") + parameters);
+    return longElement(0x30, QByteArray::fromHex("020100") + algorithm + longElement(4, number));
+}
+
+void addKeyRows()
+{
+    const test::SampleKey ec;
+    const test::SampleKey other;
+    const test::SampleKey rsa(EVP_PKEY_Q_keygen(nullptr, nullptr, "RSA", std::size_t{1024}));
+    const test::SampleKey ed(EVP_PKEY_Q_keygen(nullptr, nullptr, "ED25519"));
+    row("EC pair", ec.pem() + ec.certificate(), "certificate_expiry");
+    row("SEC 1 pair", ec.certificate() + ec.traditionalPem(), "certificate_expiry");
+    row("RSA pair", rsa.pem() + rsa.certificate(), "certificate_expiry");
+    row("PKCS #1 pair", rsa.traditionalPem() + rsa.certificate(), "certificate_expiry");
+    row("Ed25519 pair", ed.pem() + ed.certificate(), "certificate_expiry");
+    row("wrong key", other.pem() + ec.certificate(), "key_mismatch!");
+    row("key of another type", rsa.traditionalPem() + ec.certificate(), "key_mismatch!");
+    row("encrypted key", other.pem(EVP_aes_128_cbc()) + ec.certificate(), "certificate_expiry");
+    row("encrypted SEC 1 key", other.traditionalPem(EVP_aes_128_cbc()) + ec.certificate(),
+        "certificate_expiry");
+    row("4 keys", ec.pem().repeated(4), "");
+    row("5 keys", ec.pem().repeated(5), "pem_not_checked");
+    row("huge DSA key", blockOf("PRIVATE KEY", hugeDsaKey()) + ec.certificate(), "pem_not_checked");
+    row("DSA key labelled as RSA", blockOf("RSA PRIVATE KEY", hugeDsaKey()), "pem_not_checked");
+    row("huge RSA key", blockOf("RSA PRIVATE KEY", QByteArray(16'385, 'k')), "pem_not_checked");
+    EVP_PKEY *ownCurve = EVP_PKEY_Q_keygen(nullptr, nullptr, "EC", "P-256");
+    EVP_PKEY_set_utf8_string_param(ownCurve, "encoding", "explicit");
+    const test::SampleKey custom(ownCurve);
+    row("key with its own curve", custom.pem(), "pem_not_checked");
+    row("certificate with its own curve", custom.certificate(), "pem_not_checked");
+}
+
+/// Returns -1 if there's no mismatch.
+int mismatchedKeyIn(const QByteArrayList &texts)
+{
+    std::vector<core::SecretBytes> values;
+    for (const QByteArray &text : texts)
+        values.push_back(core::SecretBytes::copyOf(text.toStdString()));
+    std::vector<const core::SecretBytes *> pointers;
+    for (const core::SecretBytes &value : values)
+        pointers.push_back(&value);
+    const auto index = checks::findMismatchedKey(pointers);
+    return index ? static_cast<int>(*index) : -1;
 }
 
 /// Creates realistic values that nobody should be warned about.
@@ -224,7 +328,10 @@ private:
             {u"binary file"_s, [this] { return bytes(500, 3000); }},
             {u"private key"_s, [this] { return withAnyLineEndings(privateKey()); }},
             {u"certificate"_s, [this] { return withAnyLineEndings(leaf()); }},
-            {u"key and chain"_s, [this]() -> QByteArray { return privateKey() + leaf() + ca(); }},
+            {u"key and chain"_s,
+             [this]() -> QByteArray {
+                 return m_key.pem() + m_key.certificate() + certificateFor(-9, 900, true);
+             }},
             {u"CA bundle"_s, [this]() -> QByteArray { return "# Roots\n" + ca() + '\n' + ca(); }},
             {u"service account"_s, [this] { return withAnyLineEndings(serviceAccount()); }},
             {u".env file"_s,
@@ -293,8 +400,8 @@ private:
 
     QByteArray privateKey()
     {
-        const QByteArray label = oneOf({"PRIVATE KEY", "RSA PRIVATE KEY", "OPENSSH PRIVATE KEY"});
-        return blockOf(label, bytes(48, 1200));
+        return oneOf(
+            {m_key.pem(), m_key.traditionalPem(), blockOf("OPENSSH PRIVATE KEY", bytes(48, 1200))});
     }
 
     /// Lives between an hour and about two years, and has at least half of that time left.
@@ -318,6 +425,7 @@ private:
                    : QByteArray(QJsonDocument(account).toJson(QJsonDocument::Compact) + '\n');
     }
 
+    test::SampleKey m_key;
     QRandomGenerator m_random{qEnvironmentVariable("SB_TEST_SEED", u"1"_s).toUInt()};
 };
 
@@ -349,12 +457,42 @@ private Q_SLOTS:
         addTextRows();
         addJsonRows();
         addPemRows();
+        addDamagedPemRows();
+        addKeyRows();
     }
 
     void findsCommonMistakes()
     {
         QFETCH(const QByteArray, value);
+        ERR_clear_error();
         QTEST(codesFor(value), "codes");
+        QCOMPARE(ERR_peek_error(), 0UL);
+    }
+
+    void findingSaysWhenTheChainExpiresFirst()
+    {
+        QCOMPARE(findingsFor(certificateFor(-1, 89) + certificateFor(-900, -1, true)).at(0).text,
+                 u"CA certificate in the chain expired on 2027-01-14"_s);
+    }
+
+    void keyIsComparedWithTheOnlyLeafOfAChange()
+    {
+        using enum test::SampleKey::Usage;
+        const test::SampleKey right;
+        const test::SampleKey wrong;
+        const test::SampleKey issuer;
+        const QByteArray leaf = right.certificate();
+        const QByteArray ca = issuer.certificate(Ca);
+        QCOMPARE(mismatchedKeyIn({leaf, right.pem()}), -1);
+        QCOMPARE(mismatchedKeyIn({leaf, wrong.pem()}), 1);
+        QCOMPARE(mismatchedKeyIn({"x", ca, wrong.traditionalPem(), leaf + ca}), 2);
+        QCOMPARE(mismatchedKeyIn({right.certificate(SelfSignedServer), wrong.pem()}), 1);
+        QCOMPARE(mismatchedKeyIn({ca, wrong.pem()}), -1);
+        QCOMPARE(mismatchedKeyIn({leaf, ca, issuer.pem()}), -1);
+        QCOMPARE(mismatchedKeyIn({leaf, leaf, wrong.pem()}), -1);
+        QCOMPARE(mismatchedKeyIn({leaf, wrong.pem(), right.pem()}), -1);
+        QCOMPARE(mismatchedKeyIn({leaf + right.pem(), wrong.pem()}), -1);
+        QCOMPARE(mismatchedKeyIn({leaf, wrong.pem(EVP_aes_128_cbc())}), -1);
     }
 
     void certificateIsEvaluatedAtTheGivenTime()
@@ -417,6 +555,7 @@ private Q_SLOTS:
         QTest::newRow("members") << "{"_ba
                                  << "\"a\":1,\n"_ba;
         QTest::newRow("certificates") << QByteArray() << test::expiredCertificate();
+        QTest::newRow("keys") << test::expiredCertificate() << test::SampleKey().pem();
     }
 
     /// With 16 times the input, quadratic work would take 256 times as long.

@@ -8,6 +8,7 @@
 #include "tests/support/broker/secret_fixture.h"
 #include "tests/support/fakes/smtp_server.h"
 #include "tests/support/sample_certificates.h"
+#include "tests/support/sample_keys.h"
 #include "tests/support/services/own_cluster.h"
 #include "tests/support/signed_orders.h"
 
@@ -386,6 +387,37 @@ private Q_SLOTS:
         m_fixture->sql("UPDATE secret_wraps SET check_result = NULL");
         const QString third = submit({{u"A"_s, kept}}, {{u"corrects_id"_s, second}});
         QCOMPARE(findingsIn(m_fixture->request(third)), QStringList{u"A: placeholder"_s});
+    }
+
+    void keyIsComparedWithCertificateAgainInEachCorrection()
+    {
+        const test::SampleKey first;
+        const test::SampleKey second;
+        const QString certificate = QString::fromLatin1(first.certificate());
+        const QJsonObject values{{u"CRT"_s, certificate},
+                                 {u"KEY"_s, QString::fromLatin1(second.pem())}};
+        QCOMPARE(
+            problemsIn(m_fixture->trySubmit(changeOf(values, checked))),
+            QStringList{
+                u"/key_values/KEY: private key does not match the certificate in this change"_s});
+        QString id = submit(values);
+        // `check_values` never reports on kept values, so these corrections are all accepted.
+        const auto correct = [&](const QJsonObject &next) {
+            id = submit(next, withMember(checked, u"corrects_id"_s, id));
+            return findingsIn(m_fixture->request(id));
+        };
+        const QStringList good{u"CRT: certificate_expiry"_s};
+        const QStringList bad = good + QStringList{u"KEY: key_mismatch"_s};
+        QCOMPARE(findingsIn(m_fixture->request(id)), bad);
+        for (const char *verdict : {"key_mismatch", "does not match"}) {
+            QVERIFY(everythingFor(id, approver).contains(verdict));
+            QVERIFY(!everythingFor(id, requester).contains(verdict));
+        }
+        QCOMPARE(correct({{u"CRT"_s, kept}, {u"KEY"_s, kept}}), bad);
+        QCOMPARE(correct({{u"CRT"_s, QString::fromLatin1(second.certificate())}, {u"KEY"_s, kept}}),
+                 good);
+        QCOMPARE(correct({{u"CRT"_s, certificate}, {u"KEY"_s, kept}}), bad);
+        QCOMPARE(correct({{u"KEY"_s, kept}}), QStringList());
     }
 
     void checkValuesOptionRejectsBadSubmissionWithoutSideEffects()
