@@ -366,15 +366,16 @@ std::vector<Command> copyCommands()
                             waitOption().name}
                     .contains(option.name);
     });
-    options.insert(options.end(),
-                   {{u"--key"_s, u"KEY"_s, u"Key to copy (default: all keys of a secret)"_s, true},
-                    {u"--all"_s, {}, u"Copy every known secret in the source folder"_s},
-                    {copyAs, u"KEY"_s, u"Name for the key in the destination (single key only)"_s},
-                    {copyAnyway, {}, u"Allow copying from production to a non-production secret"_s},
-                    {copyRequest, u"REQUEST"_s,
-                     u"Use this read request for the source instead of creating one"_s},
-                    readTimeoutOption(),
-                    withoutQuestionOption()});
+    options.insert(
+        options.end(),
+        {{u"--key"_s, u"KEY"_s, u"Key to copy (default: all keys of a secret)"_s, true},
+         {u"--all"_s, {}, u"Copy every known secret in the source folder and its subfolders"_s},
+         {copyAs, u"KEY"_s, u"Name for the key in the destination (single key only)"_s},
+         {copyAnyway, {}, u"Allow copying from production to a non-production secret"_s},
+         {copyRequest, u"REQUEST"_s,
+          u"Use this read request for the source instead of creating one"_s},
+         readTimeoutOption(),
+         withoutQuestionOption()});
     return {
         {.words = {u"copy"_s},
          .positionals = {u"source"_s, u"destination"_s},

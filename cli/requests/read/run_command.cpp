@@ -3,6 +3,7 @@
 #include "cli/core/command_groups.h"
 #include "cli/core/pipeline_login.h"
 #include "cli/requests/read/awaited_read.h"
+#include "cli/requests/read/current_keys.h"
 #include "cli/requests/read/run_reads.h"
 #include "cli/requests/view/request_view.h"
 #include "cli/terminal/other_program.h"
@@ -74,6 +75,14 @@ void revealInto(OtherProgram &program, AwaitedRead &read, const KeysByVariable &
         program.variables.emplace_back(name, values.at(key).clone());
 }
 
+void checkForNewKeys(Session &session, const std::vector<ReadGroup> &groups)
+{
+    for (const ReadGroup &group : groups) {
+        for (const auto &[target, keys] : group.wholeSecrets)
+            stopAtNewKeys(session, target, keys);
+    }
+}
+
 int runWithValues(Session &session, const Invocation &given)
 {
     checkSecretOrRequest(given);
@@ -88,7 +97,7 @@ int runWithValues(Session &session, const Invocation &given)
     const std::vector<ReadGroup> groups = readsOfRun(session, given);
     std::vector<KeysByVariable> variables;
     AwaitedReads reads;
-    awaitReads(reads, timeout, u"The command was not started."_s, [&] {
+    const auto request = [&] {
         for (const ReadGroup &group : groups) {
             const auto keys =
                 group.variables | std::views::transform(keysIn) | std::ranges::to<std::vector>();
@@ -102,7 +111,9 @@ int runWithValues(Session &session, const Invocation &given)
             for (AwaitedRead &read : reads)
                 (void)read.opener();
         }
-    });
+    };
+    awaitReads(reads, timeout, u"The command was not started."_s, request,
+               [&] { checkForNewKeys(session, groups); });
     for (std::size_t at = 0; at < reads.size(); ++at) {
         try {
             revealInto(program, reads[at], variables[at]);
@@ -126,10 +137,12 @@ std::vector<Command> runCommands()
         {runSecret, u"NAME"_s,
          u"Secret or folder that contains the keys specified after this option"_s, true},
         {runKey, u"KEY"_s,
-         u"Key to pass to the command as a variable of the same name (in upper case for a folder)"_s,
+         u"Key to pass to the command as a variable of the same name (for a folder, also in upper case)"_s,
          true},
         {runEnv, u"NAME=KEY"_s, u"Like --key, but with a different variable name"_s, true},
-        {runAll, {}, u"Pass every known secret in each folder that has no --key or --env"_s},
+        {runAll,
+         {},
+         u"Pass everything in each secret or folder that has no --key. --env then only renames"_s},
         {runTogether, {}, u"Have all requests decided together, with one confirmation"_s},
         {runRequest, u"REQUEST"_s, u"Use this read request instead of creating one"_s},
         readTimeoutOption(),
@@ -141,21 +154,25 @@ std::vector<Command> runCommands()
          .optionalPositionals = {u"provider"_s, u"secret"_s},
          .takesProgram = true,
          .options = std::move(options),
-         .help = u"Run a command with secret values in its environment\n\nsbctl requests the keys, "
-                 u"waits for approval, reveals the values and starts the command without a shell. "
-                 u"Each secret gets its own request. Nothing is revealed until all requests are "
-                 u"ready, and if one fails, the others are withdrawn. While you have timed access "
-                 u"to the keys, no new approval is needed. Pressing Ctrl+C or reaching --timeout "
-                 u"withdraws any request that sbctl created.\n\nA parameter needs no key: "
-                 u"/shop/prod/db-user becomes the variable DB_USER. For a folder, such as "
-                 u"/shop/prod/ or 'prod-*', each key means one secret, and the requests are "
-                 u"decided together.\n\nsbctl exits with the command's "
-                 u"exit code, or 125 if the command was not started. The command can print the "
-                 u"values, so this does not hide them from the requester."_s,
+         .help =
+             u"Run a command with secret values in its environment\n\nsbctl requests the keys, "
+             u"waits for approval, reveals the values and starts the command without a shell. "
+             u"Each secret gets its own request. Nothing is revealed until all requests are "
+             u"ready, and if one fails, the others are withdrawn. While you have timed access "
+             u"to the keys, no new approval is needed. Pressing Ctrl+C or reaching --timeout "
+             u"withdraws any request that sbctl created.\n\nA parameter needs no key: "
+             u"/shop/prod/db-user becomes the variable DB_USER. For a folder, such as "
+             u"/shop/prod/ or 'prod-*', each key means one secret, and the requests are "
+             u"decided together. A name that is already a valid variable, such as TF_VAR_region, "
+             u"is also set as spelled. --all includes subfolders, so db/user becomes "
+             u"DB_USER.\n\nsbctl exits with the command's "
+             u"exit code, or 125 if the command was not started. The command can print the "
+             u"values, so this does not hide them from the requester."_s,
          .examples =
              {u"sbctl run --secret shop/db --env PGPASSWORD=PASSWORD --reason OPS-123 -- psql shop"_s,
               u"sbctl run --secret shop/db --key DB_URL --secret shop/mail --key SMTP_URL -- ./deploy"_s,
               u"sbctl run --secret /shop/prod/ --all --for 4h -- ./server"_s,
+              u"sbctl run --secret shop/dev/app --all --env TLS_CERT=tls.crt -- ./server"_s,
               u"sbctl run --request d68d11b5 --key API_KEY -- ./deploy"_s},
          .run = runWithValues}};
 }

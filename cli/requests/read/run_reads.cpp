@@ -1,5 +1,6 @@
 #include "cli/requests/read/run_reads.h"
 
+#include "cli/requests/read/current_keys.h"
 #include "cli/requests/read/run_variables.h"
 #include "cli/requests/submit/folder.h"
 #include "cli/requests/submit/named_targets.h"
@@ -7,7 +8,9 @@
 #include "cli/requests/submit/submit_commands.h"
 #include "cli/requests/submit/typed_keys.h"
 #include "cli/terminal/terminal_text.h"
+#include "cli/terminal/value_lines.h"
 #include "shared/api/provider_types.h"
+#include "shared/core/system.h"
 #include "shared/core/wording.h"
 
 #include <algorithm>
@@ -28,7 +31,16 @@ struct RunSource
     std::optional<Folder> folder = {};
 
     [[nodiscard]] bool hasKeys() const { return !keys.isEmpty() || !pairs.isEmpty(); }
+
+    /// --key narrows a source down, whereas --env only renames.
+    [[nodiscard]] bool wantsAll(const Invocation &given) const
+    {
+        return given.has(runAll) && keys.isEmpty();
+    }
 };
+
+/// Other spellings of each upper-case variable, which get the same value.
+using Spellings = std::map<QString, QStringList>;
 
 std::vector<RunSource> sourcesOfRun(const Invocation &given)
 {
@@ -52,61 +64,144 @@ KeysByVariable variablesAsTyped(const RunSource &source)
     return orStop(keysOfVariables(source.keys, source.pairs));
 }
 
-/// Names each variable after its key, in upper case.
-KeysByVariable variablesInUpperCase(const QStringList &keys, QStringList pairs)
+/// Returns the upper-case variable for a key that the user typed.
+QString variableOfTypedKey(const QString &key)
 {
-    refuseValuesInKeys(keys, {});
-    for (const QString &key : keys) {
-        const QString name = upperCaseForm(key);
-        // Validate the name separately. Names derived from keys must be valid in a shell, but pairs
-        // aren't checked for that.
-        (void)orStop(keysOfVariables(QStringList{name}, {}));
-        pairs.append(u"%1=%2"_s.arg(name, key));
-    }
-    return orStop(keysOfVariables({}, pairs));
+    const QString name = upperCaseForm(key);
+    // Validate the name separately. Names derived from keys must be valid in a shell, but pairs
+    // aren't checked for that.
+    (void)orStop(keysOfVariables(QStringList{name}, {}));
+    return name;
 }
 
-ReadGroup readsOfFolder(Session &session, const Invocation &given, const RunSource &source)
+/// Adds the keys that --all found to `variables`. Ends the command if any of them needs another
+/// name, and lists them all.
+void addUnnamedKeys(KeysByVariable &variables, const RunSource &source, const QStringList &keys)
+{
+    QStringList problems;
+    for (const QString &key : keys) {
+        const QString name = source.folder ? upperCaseForm(key) : key;
+        QString fault = validateUnnamedVariable(name);
+        if (const auto [other, isNew] = variables.emplace(name, key); !isNew && fault.isEmpty())
+            fault = u"%1 also sets the variable %2"_s.arg(core::quoted(other->second), name);
+        if (!fault.isEmpty())
+            problems.append(
+                terminalSafe(u"Can't pass %1, because %2. Choose a name with --env NAME=%3."_s.arg(
+                    core::quoted(key), fault, key)));
+    }
+    if (!problems.isEmpty())
+        stop(problems.join(u'\n'));
+}
+
+KeysByVariable variablesOfFolder(const Invocation &given, const RunSource &source,
+                                 Spellings &spellings)
+{
+    const Folder &folder = source.folder.value();
+    QStringList pairs = source.pairs;
+    for (const QString &key : source.keys) {
+        const QString name = variableOfTypedKey(key);
+        pairs.append(u"%1=%2"_s.arg(name, key));
+        spellings[name] = {key, storedKeyOf(folder, key)};
+    }
+    KeysByVariable variables;
+    if (!pairs.isEmpty())
+        variables = orStop(keysOfVariables({}, pairs));
+    if (!source.wantsAll(given))
+        return variables;
+    QStringList others = allKeysIn(folder);
+    for (const QString &key : keysIn(variables))
+        others.removeAll(storedKeyOf(folder, key));
+    addUnnamedKeys(variables, source, others);
+    for (const QString &key : std::as_const(others))
+        spellings[upperCaseForm(key)] = {key};
+    return variables;
+}
+
+ReadGroup readsOfFolder(Session &session, const Invocation &given, const RunSource &source,
+                        Spellings &spellings)
 {
     const Folder &folder = source.folder.value();
     if (!source.hasKeys() && !given.has(runAll))
         stop(terminalSafe(u"%1 is a folder. Choose its secrets with --key or --env, or use "
                           u"--all."_s.arg(core::quoted(folder.name))));
     QStringList keys;
-    QStringList forms;
+    QStringList secrets;
     ReadGroup group;
-    for (const auto &[name, key] :
-         variablesInUpperCase(source.hasKeys() ? source.keys : allKeysIn(folder), source.pairs)) {
-        // Several variables can share one secret. If we can't list the folder, keys are compared
-        // exactly.
-        const QString form = folder.isVisible ? upperCaseForm(key) : key;
-        if (!forms.contains(form)) {
+    for (const auto &[name, key] : variablesOfFolder(given, source, spellings)) {
+        // Several variables can share one secret.
+        const QString secret = storedKeyOf(folder, key);
+        if (!secrets.contains(secret)) {
             keys.append(key);
-            forms.append(form);
+            secrets.append(secret);
             group.variables.emplace_back();
         }
-        group.variables[static_cast<std::size_t>(forms.indexOf(form))].emplace(
+        group.variables[static_cast<std::size_t>(secrets.indexOf(secret))].emplace(
             name, api::valueKey.toString());
     }
     group.targets = targetsIn(session, given, folder, keys);
     return group;
 }
 
-ReadGroup readOfSecret(Session &session, const Invocation &given, const RunSource &source)
+KeysByVariable variablesOfAllKeys(Session &session, const RunSource &source,
+                                  const RequestTarget &target)
+{
+    KeysByVariable variables = source.hasKeys() ? variablesAsTyped(source) : KeysByVariable();
+    QStringList others = currentKeysOf(session, target);
+    printError(terminalSafe(u"Keys in %1: %2."_s.arg(target.name, others.join(u", "_s))));
+    for (const QString &key : keysIn(variables))
+        others.removeAll(key);
+    if (others.size() == 1 && api::isValueKey(target.draft.targetProviderType, others.first()))
+        stop(terminalSafe(u"In %1, the key “value” represents the whole secret. Choose a variable "
+                          u"for it with --env NAME=value."_s.arg(core::quoted(target.name))));
+    addUnnamedKeys(variables, source, others);
+    return variables;
+}
+
+ReadGroup readOfSecret(Session &session, const Invocation &given, const RunSource &source,
+                       Spellings &spellings)
 {
     ReadGroup group{.targets = namedTargets(session, given, QStringList{source.name})};
-    const client::RequestDraft &draft = group.targets.front().draft;
-    if (source.hasKeys() || !api::factsOf(draft.targetProviderType).impliesValueKey) {
+    const RequestTarget &target = group.targets.front();
+    const api::ProviderType &type = api::factsOf(target.draft.targetProviderType);
+    if (source.wantsAll(given) && !type.impliesValueKey && !type.createsDatabaseUsers) {
+        stopAtInvalidName(session, target.draft);
+        group.variables.push_back(variablesOfAllKeys(session, source, target));
+        group.wholeSecrets.emplace_back(target, keysIn(group.variables.front()));
+        return group;
+    }
+    if (source.hasKeys() || !type.impliesValueKey) {
         if (!source.hasKeys() && given.options.value(runSecret).size() > 1)
             stop(u"Each --secret must be followed by --key or --env, unless it's a parameter."_s);
         group.variables.push_back(variablesAsTyped(source));
         return group;
     }
-    stopAtInvalidName(session, draft);
-    const QString name = upperCaseForm(draft.targetSecretRef.section(u'/', -1));
-    (void)orStop(keysOfVariables(QStringList{name}, {}));
+    stopAtInvalidName(session, target.draft);
+    const QString key = target.draft.targetSecretRef.section(u'/', -1);
+    const QString name = variableOfTypedKey(key);
+    spellings[name] = {key};
     group.variables.push_back({{name, api::valueKey.toString()}});
     return group;
+}
+
+/// Also sets each upper-case variable as its key is spelled, unless another key has that variable.
+void addSpellings(std::vector<ReadGroup> &groups, const Spellings &spellings)
+{
+    // Windows ignores case, so the other spellings are the same variable.
+    if (core::isWindows)
+        return;
+    std::map<QString, KeysByVariable *> owners;
+    for (ReadGroup &group : groups) {
+        for (KeysByVariable &variables : group.variables) {
+            for (const QString &name : variables | std::views::keys)
+                owners.emplace(name, &variables);
+        }
+    }
+    for (const auto &[name, others] : spellings) {
+        for (const QString &other : others) {
+            if (isVariableName(other) && !owners.contains(other))
+                owners.at(name)->emplace(other, api::valueKey.toString());
+        }
+    }
 }
 
 /// Ends the command if two secrets would set the same variable.
@@ -129,6 +224,7 @@ ReadGroup combinedReads(const std::vector<ReadGroup> &groups)
     ReadGroup all;
     lock::Secrets places;
     for (const ReadGroup &group : groups) {
+        all.wholeSecrets.append_range(group.wholeSecrets);
         for (std::size_t at = 0; at < group.targets.size(); ++at) {
             const api::Location place = lock::typedLocationOf(group.targets[at].draft);
             const auto position =
@@ -185,7 +281,7 @@ void checkRunOptions(const Invocation &given)
     if (given.has(runSecret))
         return;
     if (given.has(runAll))
-        stop(u"--all needs a folder, as in --secret /shop/prod/ --all."_s);
+        stop(u"--all needs --secret, as in --secret shop/dev/app --all."_s);
     (void)variablesAsTyped(sources.front());
 }
 
@@ -200,18 +296,24 @@ std::vector<ReadGroup> readsOfRun(Session &session, const Invocation &given)
         }
         return std::vector(1, only);
     }
-    for (RunSource &source : sources)
-        source.folder = findFolder(session, given, source.name);
-    if (given.has(runAll) && std::ranges::none_of(sources, [](const RunSource &source) {
-            return source.folder && !source.hasKeys();
-        }))
-        stop(u"--all needs a folder without --key or --env, as in --secret /shop/prod/ --all."_s);
     std::vector<ReadGroup> groups;
-    for (const RunSource &source : sources) {
-        groups.push_back((source.folder ? readsOfFolder : readOfSecret)(session, given, source));
+    Spellings spellings;
+    bool usesAll = false;
+    for (RunSource &source : sources) {
+        source.folder = findFolder(session, given, source.name);
+        // Otherwise, --env couldn't give different names to two secrets that match each other.
+        if (source.folder)
+            source.folder->prefersExactNames = true;
+        groups.push_back(
+            (source.folder ? readsOfFolder : readOfSecret)(session, given, source, spellings));
         checkFitsOneSet(groups.back().targets);
+        usesAll |= source.folder ? source.wantsAll(given) : !groups.back().wholeSecrets.empty();
     }
+    if (given.has(runAll) && !usesAll)
+        stop(u"--all needs a folder or a secret with keys, and no --key after it, as in --secret "
+             u"/shop/prod/ --all."_s);
     checkDistinctVariables(groups);
+    addSpellings(groups, spellings);
     if (given.has(runTogether)) {
         groups = std::vector(1, combinedReads(groups));
         checkFitsOneSet(groups.front().targets);

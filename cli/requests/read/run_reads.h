@@ -26,6 +26,8 @@ struct ReadGroup
     RequestTargets targets = {};
     /// One entry per target, or one for the existing request.
     std::vector<KeysByVariable> variables = {};
+    /// The secrets from which `--all` takes every key, with the keys that are requested.
+    std::vector<std::pair<RequestTarget, QStringList>> wholeSecrets = {};
 };
 
 /// Ends the command if the options have a mistake that can be detected without the server.

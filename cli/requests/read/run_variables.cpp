@@ -22,7 +22,10 @@ bool controlsCodeExecution(const QString &name)
 {
     static const QRegularExpression names(
         QRegularExpression::anchoredPattern(
-            u"(LD_|DYLD_|BASH_|GIT_CONFIG).*|PATH|PATHEXT|COMSPEC|HOME|SHELL|ENV|IFS|CDPATH|PS4|"
+            // Not every LD_ name belongs to a loader. LaunchDarkly uses LD_SDK_KEY, for example.
+            u"LD_(32_|64_|AOUT_)?(PRELOAD|LIBRARY|LIBMAP|AUDIT|BIND|DEBUG|DYNAMIC|ELF|HWCAP|ORIGIN|"
+            "POINTER|PREFER|PROFILE|RUN|SHOW|TRACE|USE_LOAD|ASSUME|VERBOSE|WARN)(_.*)?|"
+            "(DYLD_|BASH_|GIT_CONFIG).*|PATH|PATHEXT|COMSPEC|HOME|SHELL|IFS|CDPATH|PS4|"
             "SHELLOPTS|BASHOPTS|PROMPT_COMMAND|ZDOTDIR|GCONV_PATH|GLIBC_TUNABLES|LOCPATH|"
             "OPENSSL_(CONF|MODULES|ENGINES)|NODE_(OPTIONS|PATH)|PYTHON(PATH|HOME|STARTUP|WARNINGS)|"
             "PERL5?(OPT|LIB)|RUBY(OPT|LIB)|CLASSPATH|(_JAVA|JAVA_TOOL|JDK_JAVA)_OPTIONS|"
@@ -33,6 +36,17 @@ bool controlsCodeExecution(const QString &name)
 }
 
 } // namespace
+
+QString validateUnnamedVariable(const QString &name)
+{
+    if (!isVariableName(name))
+        return u"%1 is not a valid shell variable name"_s.arg(core::quoted(name));
+    // An interactive shell runs the file that ENV names. It's also a common setting, so users may
+    // ask for it by name.
+    if (controlsCodeExecution(name) || name.compare("ENV"_L1, Qt::CaseInsensitive) == 0)
+        return u"the variable %1 controls which code runs"_s.arg(name);
+    return {};
+}
 
 core::Result<std::map<QString, QString>> keysOfVariables(const QStringList &keys,
                                                          const QStringList &pairs)

@@ -40,8 +40,8 @@ QStringList folderTypesFor(QChar ending, const QString &prefix)
     return types;
 }
 
-std::vector<DiscoveredSecret> secretsDirectlyIn(Session &session, const QStringList &types,
-                                                const QString &prefix)
+std::vector<DiscoveredSecret> secretsBelow(Session &session, const QStringList &types,
+                                           const QString &prefix)
 {
     namespace query = contract::query_names;
     namespace routes = contract::routes;
@@ -54,9 +54,8 @@ std::vector<DiscoveredSecret> secretsDirectlyIn(Session &session, const QStringL
             filters.emplace_back(query::refPrefix, prefix);
         for (const QJsonValue row : fetchAll(session, contract::pathOf(routes::secrets), filters)) {
             auto secret = parsed<DiscoveredSecret>(row.toObject());
-            const QString rest = secret.secretRef.mid(prefix.size());
-            if (secret.secretRef.startsWith(api::foldedName(type, prefix)) && !rest.isEmpty() &&
-                !rest.contains(u'/'))
+            if (secret.secretRef.startsWith(api::foldedName(type, prefix)) &&
+                secret.secretRef.size() > prefix.size())
                 secrets.push_back(std::move(secret));
         }
     }
@@ -121,6 +120,10 @@ bool isLiteralName(Session &session, const Folder &folder, const QStringList &ty
 /// Returns the known secret that matches `key`, or nullptr. Ends the command if several match.
 const DiscoveredSecret *matchOf(const Folder &folder, const QString &key)
 {
+    const auto exact = std::ranges::find(
+        folder.secrets, key, [&](const DiscoveredSecret &secret) { return folder.keyOf(secret); });
+    if (folder.prefersExactNames && exact != folder.secrets.end())
+        return &*exact;
     const QString form = upperCaseForm(key);
     const DiscoveredSecret *match = nullptr;
     for (const DiscoveredSecret &secret : folder.secrets) {
@@ -150,8 +153,9 @@ api::ResolvedSecret resolvedFromList(const DiscoveredSecret &secret)
 /// Returns how to spell `key` in the name of a secret that isn't known.
 QString spellingIn(const Folder &folder, QString key)
 {
-    if (key.isEmpty() || key.contains(u'/'))
-        stop(u"Each key must be the name of a secret directly in the folder, without a slash."_s);
+    if (key.split(u'/').contains(QString()))
+        stop(u"Each key must be a secret's path relative to the folder, such as API_URL or "
+             u"db/user."_s);
     if (!api::validateStoreName(folder.providerType, folder.typed.path + u'_').isEmpty())
         key.replace(u'_', u'-');
     if (const QString fault = api::validateStoreName(folder.providerType, folder.typed.path + key);
@@ -207,11 +211,48 @@ QString knownKeysText(const Folder &folder)
     return u"It contains %1."_s.arg(core::enumeration(keys));
 }
 
+/// Ends the command if a prefix such as `prod*` lacks the separator that all its secrets have next.
+void stopAtMissingSeparator(const Folder &folder)
+{
+    if (!folder.name.endsWith(u'*') || folder.typed.path.isEmpty() || folder.secrets.empty())
+        return;
+    const QChar next = folder.keyOf(folder.secrets.front()).front();
+    if ((next == u'-' || next == u'_') &&
+        std::ranges::all_of(folder.secrets, [&](const DiscoveredSecret &secret) {
+            const QString key = folder.keyOf(secret);
+            return key.size() > 1 && key.startsWith(next);
+        }))
+        stop(terminalSafe(u"Every key in %1 would start with “%2”. Did you mean %3?"_s.arg(
+            core::quoted(folder.name), QString(next),
+            core::quoted(QString(folder.name.chopped(1) + next + u'*')))));
+}
+
+/// Ends the command if a key is in a subfolder, and the store has no such thing.
+void stopAtUnsupportedSubfolders(const Folder &folder, const QStringList &keys)
+{
+    if (api::factsOf(folder.providerType).hasFolders)
+        return;
+    QStringList subfolders;
+    for (const QString &key : keys.filter(u"/"_s))
+        subfolders.append(core::quoted(QString(key.section(u'/', 0, 0) + u'/')));
+    subfolders.removeDuplicates();
+    if (!subfolders.isEmpty())
+        stop(terminalSafe(u"%1 can't have subfolders such as %2. Use names without a slash, or "
+                          u"copy each subfolder separately. Nothing was requested."_s.arg(
+                              core::quoted(folder.name), core::enumeration(subfolders))));
+}
+
 } // namespace
 
 QString upperCaseForm(QString key)
 {
-    return key.replace(u'-', u'_').replace(u'.', u'_').toUpper();
+    return key.replace(u'-', u'_').replace(u'.', u'_').replace(u'/', u'_').toUpper();
+}
+
+QString storedKeyOf(const Folder &folder, const QString &key)
+{
+    const DiscoveredSecret *known = matchOf(folder, key);
+    return known ? folder.keyOf(*known) : key;
 }
 
 std::optional<Folder> findFolder(Session &session, const Invocation &given, const QString &name)
@@ -227,7 +268,7 @@ std::optional<Folder> findFolder(Session &session, const Invocation &given, cons
     if (types.isEmpty() || folder.typed.mount)
         return std::nullopt;
     session.requireLogin();
-    folder.secrets = secretsDirectlyIn(session, types, folder.typed.path);
+    folder.secrets = secretsBelow(session, types, folder.typed.path);
     if (isLiteralName(session, folder, types))
         return std::nullopt;
     const api::ResolvedSecret sample = sampleOf(session, folder);
@@ -245,6 +286,7 @@ std::optional<Folder> findFolder(Session &session, const Invocation &given, cons
     const bool namesStore = folder.typed.store && folder.typed.store != folder.providerType;
     if ((otherTypes > 0 && !folder.typed.store) || (otherStores > 0 && !namesStore))
         stopAtUnclearStore(folder);
+    stopAtMissingSeparator(folder);
     folder.isVisible = !folder.secrets.empty() || sample.state != api::SecretState::Unknown;
     checkMayRequest(session);
     return folder;
@@ -263,12 +305,13 @@ QString intendedFolder(Session &session, const RequestTarget &target)
         (!types.contains(target.draft.targetProviderType) &&
          !target.draft.targetSecretRef.startsWith(u'/')))
         return {};
-    const std::vector<DiscoveredSecret> secrets = secretsDirectlyIn(session, types, path);
+    const std::vector<DiscoveredSecret> secrets = secretsBelow(session, types, path);
     if (secrets.empty())
         return {};
     const auto own = std::ranges::find(secrets, target.draft.clusterName.value_or(QString()),
                                        &DiscoveredSecret::clusterName);
-    return (own == secrets.end() ? secrets.front() : *own).shownName().section(u'/', 0, -2) + u'/';
+    const DiscoveredSecret &sample = own == secrets.end() ? secrets.front() : *own;
+    return sample.shownName().chopped(sample.secretRef.size() - path.size());
 }
 
 QStringList keyArgumentsIn(Session &session, const Folder &folder, const Invocation &given)
@@ -283,7 +326,7 @@ QStringList keyArgumentsIn(Session &session, const Folder &folder, const Invocat
                           u"--key KEY. Nothing was requested."_s.arg(name)));
     if (folder.secrets.empty()) {
         const QString other = nearFolderText(session, folder.typed.path);
-        stop(terminalSafe(u"There are no known secrets directly in %1.%2"_s.arg(
+        stop(terminalSafe(u"There are no known secrets in %1.%2"_s.arg(
             name,
             other.isEmpty() ? u" Check the folder's name. If it's new, use --key KEY."_s : other)));
     }
@@ -307,8 +350,7 @@ QStringList allKeysIn(const Folder &folder)
                           u"KEY instead."_s.arg(name)),
              exit_codes::forbidden);
     if (folder.secrets.empty())
-        stop(terminalSafe(u"There are no known secrets directly in %1."_s.arg(name)),
-             exit_codes::notFound);
+        stop(terminalSafe(u"There are no known secrets in %1."_s.arg(name)), exit_codes::notFound);
     checkSetSize(std::ssize(folder.secrets));
     QStringList keys;
     for (const DiscoveredSecret &secret : folder.secrets)
@@ -328,13 +370,17 @@ RequestTargets targetsIn(Session &session, const Invocation &given, const Folder
 {
     refuseValuesInKeys(keys, {});
     checkSetSize(keys.size());
-    std::map<QString, QString> keyByForm;
+    stopAtUnsupportedSubfolders(folder, keys);
+    std::map<QString, QString> keyBySecret;
     for (const QString &key : keys) {
-        if (const auto [other, isNew] = keyByForm.emplace(upperCaseForm(key), key); !isNew)
+        const DiscoveredSecret *known = matchOf(folder, key);
+        if (const auto [other, isNew] =
+                keyBySecret.emplace(known ? folder.keyOf(*known) : upperCaseForm(key), key);
+            !isNew)
             stop(terminalSafe(
                 key == other->second
                     ? u"The key %1 was specified twice."_s.arg(core::quoted(key))
-                    : u"%1 and %2 mean the same secret, because case and “-”, “.” and “_” are "
+                    : u"%1 and %2 mean the same secret, because case and “-”, “.”, “/” and “_” are "
                       u"ignored in a folder."_s.arg(core::quoted(other->second),
                                                     core::quoted(key))));
     }

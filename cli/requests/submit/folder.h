@@ -1,5 +1,5 @@
 // Folders of secrets, for stores where a secret is usually a single value. A folder behaves like
-// one secret with keys, where each key refers to a secret directly in the folder.
+// one secret with keys, where each key is a secret's path relative to the folder.
 #pragma once
 
 #include "cli/requests/submit/request_targets.h"
@@ -18,8 +18,10 @@ struct Folder
     QString store = {};
     /// False if the folder may have secrets that the caller can't list.
     bool isVisible = false;
-    /// The known secrets directly in the folder.
+    /// The known secrets in the folder and its subfolders.
     std::vector<api::DiscoveredSecret> secrets = {};
+    /// If set, a key that is spelled exactly like a secret means that secret, even if others match.
+    bool prefersExactNames = false;
 
     /// Returns the part of the secret's name after the folder's prefix.
     [[nodiscard]] QString keyOf(const api::DiscoveredSecret &secret) const
@@ -28,8 +30,13 @@ struct Folder
     }
 };
 
-/// Normalizes a key for comparisons and variable names. For example, `db-user` becomes `DB_USER`.
+/// Normalizes a key for comparisons and variable names. For example, `db-user` and `db/user` become
+/// `DB_USER`.
 [[nodiscard]] QString upperCaseForm(QString key);
+
+/// Returns `key` as the store spells it, or unchanged if it matches no known secret. Ends the
+/// command if it matches several.
+[[nodiscard]] QString storedKeyOf(const Folder &folder, const QString &key);
 
 /// Returns the folder that `name` refers to, or std::nullopt if it isn't a folder. Ends the command
 /// if the folder could be in more than one store. Only calls the server if the name ends in `/` or

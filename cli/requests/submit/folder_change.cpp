@@ -52,7 +52,8 @@ int changeFolder(Session &session, Invocation given, const Folder &folder)
     prompted.removeDuplicates();
     if (!prompted.isEmpty())
         given.options.insert(keyOption, prompted);
-    PatchValues values = valuesFrom(given);
+    const ValueDestination destination{.providerType = folder.providerType, .isFolder = true};
+    PatchValues values = valuesFrom(given, destination);
     const QStringList keys = keysOfFolderChange(given, folder, values);
     RequestTargets targets = targetsIn(session, given, folder, keys);
     checkFitsOneSet(targets);
@@ -72,7 +73,7 @@ int changeFolder(Session &session, Invocation given, const Folder &folder)
     for (RequestTarget &target : targets)
         target.typed = intended;
     confirmTargets(session, given, targets, api::RequestType::Patch, wholeKey, [&] {
-        addEntered(values, given);
+        addEntered(values, given, destination);
         for (const client::PatchValue &each : values.all()) {
             if (!each.generate && !each.ask)
                 checkValueOfMember(targetOf(each.keyName), each.value);

@@ -242,20 +242,26 @@ Invocation withOwnNameAsValueKey(Session &session, Invocation given, const Acces
 {
     if (!member.set || !isPlainValue(member) || given.has(u"--without"_s))
         return given;
-    const auto formOf = [](const AccessRequest &one) {
-        return upperCaseForm(one.targetSecretRef.section(u'/', -1));
+    // The folder isn't recorded, so the key can be any trailing part of the path.
+    const auto formsOf = [](const AccessRequest &one) {
+        QStringList forms;
+        for (QString path = one.targetSecretRef; !path.isEmpty(); path = path.section(u'/', 1))
+            forms.append(upperCaseForm(path));
+        return forms;
     };
-    const QString form = formOf(member);
-    // Only do this if the name is unique in the set, because it could otherwise refer to another
+    // Only accept names that are unique in the set, because they could otherwise refer to another
     // member.
-    if (std::ranges::count(session.orStop(fetchSet(session, member)).members, form, formOf) != 1)
-        return given;
+    QStringList formsInSet;
+    for (const AccessRequest &one : session.orStop(fetchSet(session, member)).members)
+        formsInSet += formsOf(one);
+    QStringList forms = formsOf(member);
+    forms.removeIf([&](const QString &form) { return formsInSet.count(form) != 1; });
     for (const QString &option : {keyOption, valueFile, valueStdin, generateOption}) {
         if (!given.has(option))
             continue;
         for (QString &text : given.options[option]) {
             const QString key = option == valueFile ? text.section(u'=', 0, 0) : text;
-            if (upperCaseForm(key) == form)
+            if (forms.contains(upperCaseForm(key)))
                 text.replace(0, key.size(), api::valueKey.toString());
         }
     }

@@ -20,6 +20,7 @@
 #include "shared/api/later_text.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/store_rules.h"
+#include "shared/contract/limits.h"
 #include "shared/core/clock.h"
 #include "shared/core/wording.h"
 #include "shared/lock/distrust.h"
@@ -210,7 +211,8 @@ void enterValues(Session &session, const Invocation &given, const RequestTarget 
     QString prompt = type.impliesValueKey ? u"New value"_s : QString();
     if (target.draft.set && type.hasValueKey)
         prompt = u"New value for "_s + terminalSafe(target.name);
-    addEntered(values, given, prompt, target.draft.set ? terminalSafe(target.name) : QString());
+    addEntered(values, given, {target.draft.targetProviderType}, prompt,
+               target.draft.set ? terminalSafe(target.name) : QString());
     confirmValues(session, given, target.draft.targetProviderType, values,
                   [&](const QString &key) { return nameOfValue(target, key); });
 }
@@ -243,7 +245,7 @@ ApiResult<AccessRequest> correctPatch(Session &session, const Invocation &given,
     if (given.has(forOption))
         stop(forOption + u" only applies to reads, and this is a change request."_s);
     const QStringList staying = keysThatStay(given, draft);
-    PatchValues values = valuesFrom(given);
+    PatchValues values = valuesFrom(given, {draft.targetProviderType});
     checkTypedKeys(session, given, {.draft = draft}, allKeys(values, given));
     PatchValues outline = values.outline(allKeys(values, given));
     addStaying(outline, draft, staying);
@@ -516,8 +518,14 @@ int submitChanges(Session &session, const Invocation &given, RequestTargets targ
              u"request watch” for each one."_s);
     if (given.has(keyOption))
         session.confirmLogin();
-    PatchValues values = valuesFrom(given);
+    PatchValues values = valuesFrom(given, {targets.front().draft.targetProviderType});
     const QStringList keys = allKeys(values, given);
+    if (keys.size() > contract::maxKeysOfRequest)
+        stop(u"A change can have up to %1 keys, and this one has %2. Split %3 into several "
+             u"changes."_s.arg(QString::number(contract::maxKeysOfRequest),
+                               QString::number(keys.size()),
+                               given.has(envFile) ? u"the file"_s : u"it"_s),
+             exit_codes::refused);
     if (keys.isEmpty())
         stop(u"Specify the key to change with --key, --value-file, --value-stdin, --env-file, "
              u"--generate, --ask, --ask-link or --remove."_s +

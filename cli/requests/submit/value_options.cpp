@@ -33,20 +33,25 @@ std::pair<QString, QString> keyAndPath(const QString &pair)
     return std::pair(pair.first(first), pair.sliced(first + 1));
 }
 
-/// Adds a value. Empty values require --allow-empty, because they usually come from a program that
-/// failed.
-void addValue(PatchValues &values, const Invocation &given, const QString &key,
-              core::Result<core::SecretBytes> value)
+/// Empty values require --allow-empty, because they usually come from a program that failed.
+void stopAtEmptyValues(const Invocation &given, const ValueDestination &destination,
+                       const QStringList &emptyKeys)
 {
-    if (value && value->isEmpty() && !given.has(allowEmpty))
-        stop(terminalSafe(
-            u"The value of %1 is empty. If this is intended, add %2."_s.arg(key, allowEmpty)));
-    orStop(values.add(key, std::move(value)));
+    if (emptyKeys.isEmpty() || given.has(allowEmpty))
+        return;
+    const api::ProviderType &type = api::factsOf(destination.providerType);
+    const bool isRejected = type.rejectsEmptyAndTemplates &&
+                            (destination.isFolder || emptyKeys.contains(api::valueKey));
+    stop(terminalSafe((emptyKeys.size() == 1 ? u"The value of %1 is empty. %2"_s
+                                             : u"The values of %1 are empty. %2"_s)
+                          .arg(emptyKeys.join(u", "_s),
+                               isRejected ? u"%1 doesn't accept empty values."_s.arg(type.label)
+                                          : u"If this is intended, add %1."_s.arg(allowEmpty))));
 }
 
 /// Adds the keys from a .env file. Other options take precedence for the same key, so that users
 /// can type a value that the file can't express.
-void addEnvFile(PatchValues &values, const Invocation &given)
+void addEnvFile(PatchValues &values, const Invocation &given, const ValueDestination &destination)
 {
     const QStringList named = allKeys(values, given);
     const QString path = given.value(envFile);
@@ -62,10 +67,15 @@ void addEnvFile(PatchValues &values, const Invocation &given)
             keyOption));
     if (read.values.empty() && read.refused.empty())
         stop(terminalSafe(u"%1 has no KEY=value lines."_s.arg(path)));
+    QStringList emptyKeys;
     for (client::PatchValue &each : read.values) {
-        if (!named.contains(each.keyName))
-            addValue(values, given, each.keyName, std::move(each.value));
+        if (named.contains(each.keyName))
+            continue;
+        if (each.value.isEmpty())
+            emptyKeys.append(each.keyName);
+        orStop(values.add(each.keyName, std::move(each.value)));
     }
+    stopAtEmptyValues(given, destination, emptyKeys);
 }
 
 /// Adds the keys whose values the agent generates.
@@ -120,7 +130,7 @@ bool namesKeys(const Invocation &given)
                                [&](const QString &option) { return given.has(option); });
 }
 
-PatchValues valuesFrom(const Invocation &given)
+PatchValues valuesFrom(const Invocation &given, const ValueDestination &destination)
 {
     PatchValues values;
     addGenerated(values, given);
@@ -128,7 +138,7 @@ PatchValues valuesFrom(const Invocation &given)
         orStop(values.remove(key));
     addAsked(values, given);
     if (given.has(envFile))
-        addEnvFile(values, given);
+        addEnvFile(values, given, destination);
     return values;
 }
 
@@ -142,25 +152,29 @@ QStringList importedKeys(const PatchValues &values)
     return keys;
 }
 
-void addEntered(PatchValues &values, const Invocation &given, const QString &plainPrompt,
-                const QString &secretName)
+void addEntered(PatchValues &values, const Invocation &given, const ValueDestination &destination,
+                const QString &plainPrompt, const QString &secretName)
 {
+    const auto add = [&](const QString &key, core::Result<core::SecretBytes> value) {
+        if (value && value->isEmpty())
+            stopAtEmptyValues(given, destination, QStringList{key});
+        orStop(values.add(key, std::move(value)));
+    };
     const QString place = secretName.isEmpty() ? QString() : QString(u" in "_s + secretName);
     for (const QString &key : given.options.value(keyOption)) {
         const QString prompt = !plainPrompt.isEmpty() && key == api::valueKey
                                    ? plainPrompt
                                    : QString(u"Value for "_s + key + place);
-        addValue(values, given, key, promptTwice(prompt, valueFile));
+        add(key, promptTwice(prompt, valueFile));
     }
     for (const QString &pair : given.options.value(valueFile)) {
         const auto [key, path] = keyAndPath(pair);
         // Keep the path out of error messages, because people sometimes type the value itself
         // there.
-        addValue(values, given, key,
-                 readSecretFromFile(path, u"the %1 file for “%2”"_s.arg(valueFile, key)));
+        add(key, readSecretFromFile(path, u"the %1 file for “%2”"_s.arg(valueFile, key)));
     }
     if (given.has(valueStdin))
-        addValue(values, given, given.value(valueStdin), readValueFromStdin());
+        add(given.value(valueStdin), readValueFromStdin());
 }
 
 lock::Secrets prepareForValues(Session &session, const RequestTargets &targets,

@@ -21,9 +21,17 @@ inline const QString askNoteOption = QStringLiteral("--ask-note");
 
 [[nodiscard]] bool namesKeys(const Invocation &given);
 
+/// Where values go, which determines whether they can be empty.
+struct ValueDestination
+{
+    QString providerType = {};
+    /// Each key is a secret of its own.
+    bool isFolder = false;
+};
+
 /// Returns the keys that are to be generated, removed or entered by someone else, plus the values
 /// from --env-file.
-[[nodiscard]] PatchValues valuesFrom(const Invocation &given);
+[[nodiscard]] PatchValues valuesFrom(const Invocation &given, const ValueDestination &destination);
 
 /// Returns the keys from --env-file, given the result of valuesFrom().
 [[nodiscard]] QStringList importedKeys(const PatchValues &values);
@@ -39,7 +47,7 @@ inline const QString askNoteOption = QStringLiteral("--ask-note");
 /// Reads the remaining values: first from prompts, then from files, then from standard input.
 /// `plainPrompt` replaces the usual prompt for the key `value`. The usual prompt includes
 /// `secretName`, if given.
-void addEntered(PatchValues &values, const Invocation &given, const QString &plainPrompt = {},
-                const QString &secretName = {});
+void addEntered(PatchValues &values, const Invocation &given, const ValueDestination &destination,
+                const QString &plainPrompt = {}, const QString &secretName = {});
 
 } // namespace sb::cli

@@ -41,6 +41,23 @@ public:
                      u"^0 "_s);
     }
 
+    /// Starts an agent for another store, and discovers its secrets.
+    void startAgent(const QString &type, const QString &store, std::map<QString, QString> settings)
+    {
+        const QString identity = sbctl.runtimeDirectory(store) + u"/identity"_s;
+        VERIFY_MATCH(asAdmin(u"agent create %2 --provider %1 --store %2 --identity-file %3"_s.arg(
+                         type, store, identity)),
+                     u"^0 "_s);
+        settings.insert({{u"SB_CP_ENDPOINT"_s, sbctl.server},
+                         {u"SB_INSECURE_TRANSPORT"_s, u"true"_s},
+                         {u"SB_IDENTITY_FILE"_s, identity},
+                         {u"SB_LOCAL_ADDR"_s, u"127.0.0.1:0"_s},
+                         {u"SB_CLUSTER_NAME"_s, store}});
+        m_agents.emplace_back(settings);
+        QTRY_COMPARE(sql(u"SELECT count(*) FROM stores"_s).toLongLong(), std::ssize(m_agents));
+        VERIFY_MATCH(asAdmin(u"job discover %1 --store %2 --wait"_s.arg(type, store)), u"^0 "_s);
+    }
+
     /// These two return the exit code, followed by both output streams.
     QString asAdmin(const QString &line) { return outputOf(sbctl.runLine(u"admin"_s, line)); }
 
@@ -117,22 +134,6 @@ private:
     static QString outputOf(const SbctlRun &run)
     {
         return run.ending() + QString::fromUtf8(run.out);
-    }
-
-    void startAgent(const QString &type, const QString &store, std::map<QString, QString> settings)
-    {
-        const QString identity = sbctl.runtimeDirectory(store) + u"/identity"_s;
-        VERIFY_MATCH(asAdmin(u"agent create %2 --provider %1 --store %2 --identity-file %3"_s.arg(
-                         type, store, identity)),
-                     u"^0 "_s);
-        settings.insert({{u"SB_CP_ENDPOINT"_s, sbctl.server},
-                         {u"SB_INSECURE_TRANSPORT"_s, u"true"_s},
-                         {u"SB_IDENTITY_FILE"_s, identity},
-                         {u"SB_LOCAL_ADDR"_s, u"127.0.0.1:0"_s},
-                         {u"SB_CLUSTER_NAME"_s, store}});
-        m_agents.emplace_back(settings);
-        QTRY_COMPARE(sql(u"SELECT count(*) FROM stores"_s).toLongLong(), std::ssize(m_agents));
-        VERIFY_MATCH(asAdmin(u"job discover %1 --store %2 --wait"_s.arg(type, store)), u"^0 "_s);
     }
 
     QTemporaryDir m_inputs;

@@ -161,7 +161,7 @@ private Q_SLOTS:
         row("change /shop/dev/ A=hunter2", "^2 .*shell history");
         row("change /shop/dev/ --generate A --generate B=hunter2", "^2 .*shell history");
         row("change /shop/prod/ DEEP", "^2 .*not a known secret");
-        row("change /shop/prod/ --generate sub/DEEP", "^2 .*directly in the folder");
+        row("change /shop/prod/ --generate /sub/DEEP", "^2 .*relative to the folder");
         row("change /shop/twins/ --generate DB_USER", "^2 .*matches both");
         row("change /shop/dev/ --generate new-one --generate NEW_ONE", "^2 .*the same secret");
         row("change /shop/dev/ --generate A --generate ä", "^1 .*can't be a secret");
@@ -481,8 +481,8 @@ private Q_SLOTS:
         VERIFY_MATCH(run(start + u" --key api-url --env L=log.level --env U=API_URL -- printenv "
                                  u"API_URL U L"_s),
                      u"(?s)^0 .*read 2 secrets.*\nhttps://staging\nhttps://staging\ndebug\n\n$"_s);
-        VERIFY_MATCH(run(start + u" --all -- sh -c \"echo $API_URL-$DEEP-\""_s),
-                     u"(?s)^0 .*LOG_LEVEL.*Last discovery: .*\nhttps://staging--\n$"_s);
+        VERIFY_MATCH(run(start + u" --all -- sh -c \"echo $API_URL-$SUB_DEEP-\""_s),
+                     u"(?s)^0 .*LOG_LEVEL.*Last discovery: .*\nhttps://staging-deep-\n$"_s);
     }
 
     void runGroupsSeparateSecretsIntoSetOnlyWithTogetherFlag()

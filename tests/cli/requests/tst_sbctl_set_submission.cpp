@@ -248,7 +248,7 @@ private Q_SLOTS:
     {
         const QString line = u"change /shop/dev/ --reason x --env-file "_s +
                              fileWithKeys("E", 21, "", "Z_PASS=changeme\n");
-        VERIFY_MATCH(m_site->run(line), u"^2 .*The value of E1 is empty"_s);
+        VERIFY_MATCH(m_site->run(line), u"^2 .*The values of E1, .*E21 are empty"_s);
         VERIFY_MATCH(m_site->run(QString(line).replace(u"/shop/dev/"_s, u"files:app"_s) +
                                  u" --allow-empty"_s),
                      u"(?s)^6 .*Z_PASS: looks like a placeholder"_s);
