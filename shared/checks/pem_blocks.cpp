@@ -112,9 +112,33 @@ void recordPeriod(const PemContents &contents, bool isComplete, CheckResult &res
         return;
     const auto firstToExpire = std::ranges::min_element(all, {}, &PemCertificate::notAfter);
     result.set(Trait::Certificate);
-    result.set(pem_trait::caExpiresFirst, isChain && firstToExpire->isCa);
+    result.set(Trait::CaExpiresFirst, isChain && firstToExpire->isCa);
     result.notBefore = std::ranges::max_element(all, {}, &PemCertificate::notBefore)->notBefore;
     result.notAfter = firstToExpire->notAfter;
+}
+
+/// Records the period of the first certificate in a configuration file, where it may be indented
+/// or quoted. The file's syntax is unknown, so a block that can't be read isn't a problem.
+void inspectEmbeddedCertificate(std::string_view text, CheckResult &result)
+{
+    constexpr std::string_view begin = "-----BEGIN CERTIFICATE-----";
+    constexpr std::string_view end = "-----END CERTIFICATE-----";
+    const std::size_t from = text.find(begin);
+    const std::size_t to = text.find(end, from);
+    if (to == notFound)
+        return;
+    std::string_view rest = text.substr(from, to + end.size() - from);
+    // A block that isn't really a certificate can hold anything, so treat it as a secret.
+    core::SecretBytes block(rest.size());
+    std::size_t size = 0;
+    while (!rest.empty()) {
+        const std::string_view line = withoutLeading(takeLine(rest), " \t");
+        std::ranges::copy(line, block.data() + size);
+        size += line.size();
+    }
+    const PemContents contents = readPemBlocks(std::array{block.view().substr(0, size)});
+    if (!contents.certificates.empty())
+        recordPeriod(contents, text.find(begin, to) == notFound, result);
 }
 
 /// Returns nothing for a damaged value, or one with more blocks than a chain would have.
@@ -144,20 +168,20 @@ void inspectPemBlocks(QByteArrayView text, CheckResult &result)
     if (result.has(Trait::PemWithoutLineBreaks) || result.has(Trait::PemWithEscapedLineBreaks))
         return;
     const PemLayout layout = layoutOf(charsOf(text));
-    result.set(pem_trait::cutOff, layout.isCutOff);
+    result.set(Trait::PemCutOff, layout.isCutOff);
     if (layout.blocks.empty())
-        return;
+        return inspectEmbeddedCertificate(charsOf(text), result);
     const PemContents contents = readPemBlocks(layout.blocks);
-    result.set(pem_trait::unreadable, contents.hasUnreadableBlock);
-    result.set(pem_trait::partlyChecked, contents.hasSkippedBlock);
+    result.set(Trait::PemUnreadable, contents.hasUnreadableBlock);
+    result.set(Trait::PemPartlyChecked, contents.hasSkippedBlock);
     const bool isComplete =
         !layout.isCutOff && !contents.hasUnreadableBlock && !contents.hasSkippedBlock;
     recordPeriod(contents, isComplete, result);
     const auto isMismatched = [&](const PrivateKey &key) {
         return key && !contents.hasCertificateFor(key);
     };
-    result.set(pem_trait::keyMismatch, isComplete && !contents.certificates.empty() &&
-                                           std::ranges::any_of(contents.keys, isMismatched));
+    result.set(Trait::KeyMismatch, isComplete && !contents.certificates.empty() &&
+                                       std::ranges::any_of(contents.keys, isMismatched));
 }
 
 std::optional<std::size_t> findMismatchedKey(std::span<const core::SecretBytes *const> values)

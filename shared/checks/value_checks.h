@@ -29,6 +29,14 @@ enum class Trait {
     PemWithoutLineBreaks = 12,
     PemWithEscapedLineBreaks = 13,
     Certificate = 14,
+    PemCutOff = 15,
+    PemUnreadable = 16,
+    PemPartlyChecked = 17,
+    /// The result's `notAfter` comes from a CA in the chain.
+    CaExpiresFirst = 18,
+    KeyMismatch = 19,
+    /// Unlike all other traits, this depends on the change's other values.
+    KeyMismatchInChange = 20,
 };
 
 /// Everything that the checks learn about a value. It doesn't depend on the current time, so it can

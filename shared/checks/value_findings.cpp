@@ -33,11 +33,11 @@ constexpr auto traitTexts = std::to_array<TraitText>({
      u"PEM block is missing line breaks"},
     {Trait::PemWithEscapedLineBreaks, u"pem_escaped_line_breaks", problemLevel,
      u"PEM block has “\\n” instead of line breaks"},
-    {pem_trait::cutOff, u"pem_cut_off", problemLevel, u"PEM block is cut off"},
-    {pem_trait::unreadable, u"pem_unreadable", problemLevel, u"PEM block cannot be read"},
-    {pem_trait::keyMismatch, u"key_mismatch", problemLevel,
+    {Trait::PemCutOff, u"pem_cut_off", problemLevel, u"PEM block is cut off"},
+    {Trait::PemUnreadable, u"pem_unreadable", problemLevel, u"PEM block cannot be read"},
+    {Trait::KeyMismatch, u"key_mismatch", problemLevel,
      u"private key does not match the certificate"},
-    {pem_trait::keyMismatchInChange, u"key_mismatch", problemLevel,
+    {Trait::KeyMismatchInChange, u"key_mismatch", problemLevel,
      u"private key does not match the certificate in this change"},
     {Trait::LeadingLineBreak, u"leading_line_break", problemLevel, u"starts with a line break"},
     {Trait::TrailingLineBreak, u"trailing_line_break", problemLevel, u"ends with a line break"},
@@ -46,7 +46,7 @@ constexpr auto traitTexts = std::to_array<TraitText>({
      u"contains invisible characters"},
     {Trait::Quotes, u"quoted", problemLevel, u"is wrapped in quotes"},
     {Trait::ByteOrderMark, u"byte_order_mark", problemLevel, u"starts with a byte order mark"},
-    {pem_trait::partlyChecked, u"pem_not_checked", infoLevel, u"PEM block could not be checked"},
+    {Trait::PemPartlyChecked, u"pem_not_checked", infoLevel, u"PEM block could not be checked"},
     {Trait::Binary, u"binary", infoLevel, u"binary"},
     {Trait::WindowsLineEndings, u"windows_line_endings", infoLevel, u"has Windows line endings"},
 });
@@ -67,7 +67,7 @@ api::ValueFinding certificateFinding(const QString &keyName, const CheckResult &
             .text = text.arg(QString::fromLatin1(core::toTextTs(date)).section(u'T', 0, 0))};
     };
     const QString subject =
-        result.has(pem_trait::caExpiresFirst) ? u"CA certificate in the chain"_s : u"certificate"_s;
+        result.has(Trait::CaExpiresFirst) ? u"CA certificate in the chain"_s : u"certificate"_s;
     if (now > result.notAfter)
         return finding(u"certificate_expired"_s, problemLevel, subject + u" expired on %1"_s,
                        result.notAfter);
@@ -92,9 +92,8 @@ std::vector<api::ValueFinding> findingsOf(const QString &keyName, const CheckRes
     std::vector<api::ValueFinding> findings;
     if (result.has(Trait::Certificate)) {
         // An expiry date suggests that the value works, so show it only if every block loaded.
-        const bool loads = !result.has(pem_trait::cutOff) && !result.has(pem_trait::unreadable) &&
-                           !result.has(pem_trait::partlyChecked) &&
-                           !result.has(pem_trait::keyMismatch);
+        const bool loads = !result.has(Trait::PemCutOff) && !result.has(Trait::PemUnreadable) &&
+                           !result.has(Trait::PemPartlyChecked) && !result.has(Trait::KeyMismatch);
         if (auto dates = certificateFinding(keyName, result, now); loads || dates.isProblem())
             findings.push_back(std::move(dates));
     }
@@ -112,7 +111,7 @@ std::vector<api::ValueFinding> findingsOf(const QString &keyName, const CheckRes
 api::ValueFinding mismatchedKeyFinding(const QString &keyName)
 {
     CheckResult result;
-    result.set(pem_trait::keyMismatchInChange);
+    result.set(Trait::KeyMismatchInChange);
     return findingsOf(keyName, result, {}).front();
 }
 

@@ -69,10 +69,10 @@ void recordKeyMatch(const ValueChecker &checker, std::span<domain::SecretWrap> w
         if (at >= kept.size() && at != mismatched)
             continue;
         checks::CheckResult verdict;
-        verdict.set(checks::pem_trait::keyMismatchInChange);
+        verdict.set(checks::Trait::KeyMismatchInChange);
         checks::CheckResult result = checker.resultOf(wraps[at]).value();
         result.traits &= ~verdict.traits;
-        result.set(checks::pem_trait::keyMismatchInChange, at == mismatched);
+        result.set(checks::Trait::KeyMismatchInChange, at == mismatched);
         checker.addResult(wraps[at], *values[at], result);
     }
     if (!kept.empty())

@@ -6,6 +6,8 @@
 #include "tests/support/fakes/test_authority.h"
 #include "tests/support/programs/terminal.h"
 
+#include <atomic>
+
 #include <QElapsedTimer>
 #include <QJsonArray>
 #include <QJsonObject>
@@ -320,6 +322,24 @@ private Q_SLOTS:
         QVERIFY2(terminal.has("You approved 50 of 50."), terminal.shown());
         QCOMPARE(terminal.exitCode(), 0);
         QCOMPARE_LE(m_server->requests().size(), std::size_t{10});
+    }
+
+    void approvalWaitsUntilKeysAreReported()
+    {
+        for (const QString &line : {u"approve %1"_s, u"approve %1 --set"_s}) {
+            const QJsonArray items = line.endsWith(u"--set") ? itemsOf(2, true) : itemsOf(1);
+            const QJsonObject typo = warning(u"Misspelled."_s, {{u"stops_scripts"_s, true}});
+            std::atomic<int> previews = 0;
+            m_server = std::make_unique<ScriptedHttpServer>([&](const ScriptedRequest &) {
+                const QJsonObject preview =
+                    ++previews == 1 ? with(previewOf(items), {{u"is_refreshing"_s, true}})
+                                    : previewOf(items, {typo});
+                return ScriptedResponse{.body = QJsonDocument(preview).toJson()};
+            });
+            VERIFY_MATCH(run(line.arg(idAt(0))).ending(), u"(?s)^6 .*Misspelled"_s);
+            QCOMPARE(sent(u"request_ids"), QJsonArray());
+            m_server.reset();
+        }
     }
 
     void refusalIsPrintedOnceAndAppearsInEveryRow()

@@ -144,58 +144,6 @@ private Q_SLOTS:
         }));
     }
 
-    void approveWaitsForKeyListRefresh()
-    {
-        std::atomic<int> polls = 0;
-        const ScriptedHttpServer server([&](const ScriptedRequest &asked) {
-            if (!asked.target.contains("requests/" + workflowId))
-                return basicResponse(asked);
-            if (asked.method == "POST")
-                return ScriptedResponse{.body = pendingRequest()};
-            const QByteArray keys =
-                ++polls == 1
-                    ? R"("is_refreshing":true,"keys":[])"_ba
-                    : R"("is_refreshing":false,"keys":[{"key_name":"K","state":"new","is_suspicious":true}])"_ba;
-            const QByteArray more =
-                R"("may_decide":true,"key_changes":{"is_result":false,"summary_text":"x",)" + keys +
-                '}';
-            return ScriptedResponse{.body =
-                                        pendingRequest().replace(R"("may_decide":false)", more)};
-        });
-        const Run voted = run(server, wordsOf("request approve ID"));
-        QVERIFY2(voted.exitCode == 0 && voted.error.contains("has no key"),
-                 voted.error.constData());
-    }
-
-    void approveWaitsForKeysOfSetMembers()
-    {
-        const auto memberWith = [](const QByteArray &isRefreshing, const QByteArray &warnings) {
-            const QByteArray set = R"("set":{"id":")" + workflowId + R"(","size":2,
-                "counts":{"pending":2,"approved":0,"executed":0,"failed":0,"rejected":0,
-                          "cancelled":0,"expired":0,"unknown":0},
-                "needs_approval":2,"is_corrected":false,"action":"x","progress_text":"x"})";
-            const QByteArray keys =
-                R"("key_changes":{"is_result":false,"summary_text":"x","keys":[],"is_refreshing":)" +
-                isRefreshing + '}';
-            return pendingRequest().replace(R"("warnings":[],"may_decide":false)",
-                                            R"("may_decide":true,)" + set + ',' + keys + ',' +
-                                                warnings);
-        };
-        const QByteArray waiting = memberWith("true", R"("warnings":[])");
-        const QByteArray reported =
-            memberWith("false", R"("warnings":["similar_key"],"warning_texts":["Misspelled."])");
-        std::atomic<int> polls = 0;
-        const ScriptedHttpServer server([&](const ScriptedRequest &asked) {
-            if (asked.target.contains("set_id="))
-                return ScriptedResponse{.body = '[' + (++polls == 1 ? waiting : reported) + ']'};
-            return asked.target.contains("requests/" + workflowId)
-                       ? ScriptedResponse{.body = waiting}
-                       : basicResponse(asked);
-        });
-        const Run listed = run(server, wordsOf("request approve ID --set"));
-        QVERIFY2(listed.error.contains("Misspelled."), listed.error.constData());
-    }
-
     void anEmptyReasonIsNotSent()
     {
         const ScriptedHttpServer server(

@@ -205,8 +205,9 @@ void addDamagedPemRows()
     row("typographic dashes", replaced(good, "-----", "—–"), "pem_unreadable!");
     row("no final line break", good.trimmed(), "certificate_expiry");
     row("text around blocks", "Bag Attributes\n    id: 1\n" + good + "bye\n", "certificate_expiry");
-    row("chain in a .env file", "A=\"" + good + good.trimmed() + "\"\n", "");
-    row("chain in YAML", "a: |\n  " + replaced(good + good, "\n", "\n  ") + '\n', "");
+    row("chain in a .env file", "A=\"" + good + good.trimmed() + "\"\n", "certificate_expiry");
+    row("chain in YAML", "a: |\n  " + replaced(good + good, "\n", "\n  ") + '\n',
+        "certificate_expiry");
     row("signed PGP message",
         "-----BEGIN PGP SIGNED MESSAGE-----\n\nhi\n-----BEGIN PGP SIGNATURE-----\n\nAAAA\n=AAAA\n"
         "-----END PGP SIGNATURE-----\n",

@@ -95,7 +95,7 @@ private Q_SLOTS:
         QVERIFY(ofConcerns(preview, m_text)
                     .first()
                     .startsWith(u"colleague (colleague@example.org) rejected an earlier request "
-                                u"for this secret on {time:"));
+                                u"for the same keys on {time:"));
         // An emergency role doesn't let anyone see requests that have ended.
         QCOMPARE(m_broker->preview({id}, toDo(u"emergency"_s), m_broker->oncall)[u"concerns"],
                  QJsonArray());
