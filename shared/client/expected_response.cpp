@@ -57,7 +57,7 @@ const std::vector<ExpectedBody> &expectedBodies()
         {"POST", Ok, u"is_locked", {requestsPreview}},
         {"POST", Ok, u"members", {requestSetsCheck}},
         {"POST", Ok, u"token", {decisionsPreview}},
-        {"POST", Ok, {}, {decisions}},
+        {"POST", Ok, u"id", {decisions}},
         {"POST", Ok, u"considered", {policiesSimulate}},
         {"POST", Ok, u"answers", {dryRun}},
         {"POST", Ok, u"effect", {apply}},
@@ -82,8 +82,14 @@ const std::vector<ExpectedBody> &expectedBodies()
 
 bool bodyHasMember(const HttpResponse &response, QStringView name)
 {
-    const auto body = codec::JsonDocument::parseObject(response.text(), maxValuesIn(response));
-    const auto member = body ? body->root().member(name) : std::nullopt;
+    const auto body = codec::JsonDocument::parse(response.text(), maxValuesIn(response));
+    if (!body)
+        return false;
+    // A list is judged by its first element.
+    const codec::JsonNode root = body->root();
+    const auto elements = root.isArray() ? root.elements() : std::vector<codec::JsonNode>();
+    const codec::JsonNode object = elements.empty() ? root : elements.front();
+    const auto member = object.isObject() ? object.member(name) : std::nullopt;
     if (!member)
         return false;
     // An `id` must be a UUID, because some gateways send {"id":"maintenance"}.

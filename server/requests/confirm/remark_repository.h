@@ -4,7 +4,9 @@
 #include "server/requests/access_request_repository.h"
 #include "server/requests/confirm/decision_facts.h"
 
-namespace sb::storage::remarks {
+namespace sb::storage {
+
+namespace remarks {
 
 /// Returns the comments on these requests, oldest first. Neither correcting nor resubmitting may
 /// make an objection disappear, so this includes the comments and rejections of the requests that
@@ -16,4 +18,6 @@ namespace sb::storage::remarks {
 [[nodiscard]] domain::Remarks list(Transaction &tx, const RequestViewer &viewer,
                                    const QUuid &viewerId, const QList<QUuid> &requestIds);
 
-} // namespace sb::storage::remarks
+} // namespace remarks
+
+} // namespace sb::storage

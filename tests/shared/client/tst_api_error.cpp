@@ -59,7 +59,10 @@ private Q_SLOTS:
             };
             for (const int status : {200, 201, 202, 204}) {
                 const QJsonValue schema = operations[route][u"answers"][QString::number(status)];
-                const QJsonDocument example(schemas[schema.toString()][u"examples"][0].toObject());
+                const QJsonValue one = schemas[schema.toString().remove(u"[]"_s)][u"examples"][0];
+                const QJsonDocument example = schema.toString().endsWith(u"[]")
+                                                  ? QJsonDocument(QJsonArray{one})
+                                                  : QJsonDocument(one.toObject());
                 QVERIFY2(accepts(status, example.toJson()) == schema.isString(),
                          qPrintable(u"%1: %2"_s.arg(route).arg(status)));
             }

@@ -430,7 +430,7 @@ void TestRequestSubmission::zeroApprovalWorkflowApprovesImmediately()
              1);
     QCOMPARE(fixture.count("secret_wraps w JOIN access_requests r ON r.id = w.request_id WHERE "
                            "w.expires_at = r.expires_at "
-                           "AND w.expires_at = r.created_at + interval '100 seconds'"),
+                           "AND w.expires_at = r.decided_at + interval '100 seconds'"),
              1);
 }
 
