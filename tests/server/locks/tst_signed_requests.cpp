@@ -281,6 +281,14 @@ private Q_SLOTS:
         QVERIFY2(refused.body.contains("does not allow you to read vault kv/stage/db"),
                  refused.body.constData());
         QCOMPARE(broker.ask(u"dev/db"_s, false).error(), u"not_in_lock"_s);
+        const QByteArray read =
+            R"({"target_provider_type":"vault","justification":"j","target_secret_ref":)";
+        QCOMPARE(broker
+                     .post(u"/api/v1/request-sets"_s, carl,
+                           R"({"type":"read","requests":[)" + read + R"("dev/db"},)" + read +
+                               R"("stage/db"}]})")
+                     .error(),
+                 u"not_in_lock"_s);
         const QJsonObject otherMount{
             {u"target_provider_config"_s, QJsonObject{{u"kvMount"_s, u"team"_s}}}};
         QCOMPARE(broker.ask(u"dev/db"_s, true, otherMount).error(), u"not_in_lock"_s);
@@ -531,6 +539,14 @@ private Q_SLOTS:
             return broker.step(id, u"approve"_s, who, {{u"signature"_s, signature}}).error();
         };
         QCOMPARE(broker.step(id, u"approve"_s, ana).error(), u"signature_required"_s);
+        const auto decide = [&](const QString &signature) {
+            const QJsonObject body{{u"action"_s, u"approve"_s},
+                                   {u"request_ids"_s, QJsonArray{id}},
+                                   {u"signature"_s, signature}};
+            return broker.post(u"/api/v1/decisions"_s, ana, QJsonDocument(body).toJson()).error();
+        };
+        QCOMPARE(decide({}), u"signature_required"_s);
+        QCOMPARE(decide(test::signatureOf(ana, Role::Emergency, order)), u"not_in_lock"_s);
         QCOMPARE(approve(u"zoe"_s, test::signatureOf(u"zoe"_s, Role::Approve, order)),
                  u"not_in_lock"_s);
         QCOMPARE(approve(u"zoe"_s, test::signatureOf(ana, Role::Approve, order)), u"not_in_lock"_s);

@@ -43,6 +43,15 @@ QStringList submitted(BrokerFixture &fixture, const QJsonObject &more)
             statusAndCode(fixture.post(requests + u"/read"_s, u"developer"_s, bodyOf(more, {})))};
 }
 
+/// Submits the patch as the first of a set.
+QString submittedInSet(BrokerFixture &fixture, const QJsonObject &more)
+{
+    const QByteArray second = bodyOf({{u"target_secret_ref"_s, u"app/second"_s}}, u"key_values"_s);
+    return statusAndCode(fixture.post(u"/api/v1/request-sets"_s, u"developer"_s,
+                                      R"({"type":"patch","requests":[)" +
+                                          bodyOf(more, u"key_values"_s) + ',' + second + "]}"));
+}
+
 QString checked(BrokerFixture &fixture, const QJsonObject &more)
 {
     return statusAndCode(
@@ -132,6 +141,7 @@ void TestRequestRefusals::invalidAmbiguousOrMismatchedTargetsReturn422()
                 test::linkStores);
     QCOMPARE(submitted(fixture, {}), twice(u"422 cluster_ambiguous"_s));
     QCOMPARE(checked(fixture, {}), u"422 cluster_ambiguous"_s);
+    QCOMPARE(submittedInSet(fixture, {}), u"422 cluster_ambiguous"_s);
     QCOMPARE(simulated(fixture, {}), u"422 cluster_ambiguous"_s);
 
     fixture.sql(
@@ -145,6 +155,7 @@ void TestRequestRefusals::invalidAmbiguousOrMismatchedTargetsReturn422()
                                 {u"project_id"_s, unknownId},
                                 {u"environment"_s, u"dev"_s}};
     QCOMPARE(submitted(fixture, elsewhere), twice(u"422 environment_mismatch"_s));
+    QCOMPARE(submittedInSet(fixture, elsewhere), u"422 environment_mismatch"_s);
     QCOMPARE(checked(fixture, elsewhere), u"422 environment_mismatch"_s);
     QCOMPARE(fixture.count("access_requests"), 0);
 }
@@ -160,6 +171,7 @@ void TestRequestRefusals::submissionFailsIfWorkflowOrApproverRoleIsMissing()
     fixture.sql("UPDATE workflow_definitions SET approver_role_id = NULL, enabled = false");
     QCOMPARE(submitted(fixture, {}), twice(u"422 no_workflow"_s));
     QCOMPARE(checked(fixture, {}), u"422 no_workflow"_s);
+    QCOMPARE(submittedInSet(fixture, {}), u"422 no_workflow"_s);
     QCOMPARE(fixture.count("access_requests"), 0);
 }
 

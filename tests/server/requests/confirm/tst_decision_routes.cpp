@@ -191,6 +191,29 @@ private Q_SLOTS:
         QCOMPARE(m_broker->decide(u"approve"_s, {ids[0]}, developer).error(), u"self_approval"_s);
     }
 
+    void eachRequestNeedsWhatItsOwnRouteNeeds()
+    {
+        const QStringList ids = m_broker->submitSet({u"strict/a"_s, u"strict/b"_s});
+        QCOMPARE(m_broker->decide(u"withdraw"_s, ids).error(), u"forbidden"_s);
+        const QByteArray token = m_broker->makeToken(u"admin"_s, R"(["request.read_all"])");
+        QCOMPARE(m_broker->http
+                     ->send({.method = "POST",
+                             .path = u"/api/v1/decisions"_s,
+                             .body = R"({"action":"withdraw","request_ids":[")" +
+                                     ids[0].toLatin1() + "\"]}",
+                             .headers = test::bearer(token)})
+                     .error(),
+                 u"missing_permission"_s);
+        QCOMPARE(approve({ids[1]}).status, 200);
+        QCOMPARE(approve(ids).error(), u"already_voted"_s);
+        m_broker->update(ids[1], "fresh_login_seconds = 60");
+        m_broker->sql("UPDATE sessions SET proven_at = now() - interval '2 minutes'");
+        const Reply stale = m_broker->decide(u"approve"_s, ids, u"admin"_s);
+        m_broker->sql("UPDATE sessions SET proven_at = now()");
+        QCOMPARE(stale.error(), u"fresh_login_required"_s);
+        QCOMPARE(m_broker->count("approvals"), 1);
+    }
+
     void invalidInputIsRefused()
     {
         const QStringList ids = m_broker->submitEach(m_refs);

@@ -436,6 +436,22 @@ private Q_SLOTS:
         m_broker->approve(second);
         QCOMPARE(m_broker->statuses({first, second}), u"approved approved"_s);
     }
+
+    void memberIsRefusedAsOnItsOwnRoute()
+    {
+        SetBroker broker;
+        const QStringList pending = broker.submitSet(twoSecrets);
+        QCOMPARE(broker.trySubmitSet({undoOf(pending[0]), undoOf(pending[1])}, u"undo"_s).error(),
+                 u"wrong_state"_s);
+        // Has the same effect as a role that is deleted while the server evaluates the set.
+        broker.sql("ALTER TABLE workflow_definitions DROP CONSTRAINT "
+                   "workflow_definitions_approver_role_id_fkey;"
+                   "UPDATE workflow_definitions SET approver_role_id = gen_random_uuid() WHERE "
+                   "name = 'strict'");
+        QCOMPARE(broker.trySubmitSet({changeOf(u"app/a"_s), changeOf(u"strict/b"_s)}).error(),
+                 u"conflict"_s);
+        QCOMPARE(broker.count("access_requests"), 2);
+    }
 };
 
 QTEST_GUILESS_MAIN(TestSetSubmission)

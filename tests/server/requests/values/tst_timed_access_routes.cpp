@@ -148,6 +148,14 @@ private Q_SLOTS:
         QCOMPARE(refusalAfter("UPDATE sessions SET proven_at = now() - interval '1 hour'"),
                  u"fresh_login_required"_s);
         QCOMPARE(ask(0).error(), u"fresh_login_required"_s);
+        const QByteArray read =
+            R"({"target_provider_type":"file","justification":"move","target_keys":["K"],"target_secret_ref":)";
+        QCOMPARE(m_fixture
+                     ->post(u"/api/v1/request-sets"_s, u"developer"_s,
+                            R"({"type":"read","requests":[)" + read + R"("app/db"},)" + read +
+                                R"("app/b"}]})")
+                     .error(),
+                 u"fresh_login_required"_s);
         QCOMPARE(refusalAfter(
                      "UPDATE workflow_definitions SET approver_role_id = NULL, enabled = false"),
                  u"no_workflow"_s);
