@@ -99,7 +99,8 @@ std::vector<Candidate> candidatesOf(const QJsonArray &list, const QString &membe
 }
 
 /// Returns shortened IDs, or full IDs if the user has already typed more than `shortId` characters.
-std::vector<Candidate> idsOf(const QJsonArray &list, const QString &begun, const QStringList &about)
+std::vector<Candidate> idCandidates(const QJsonArray &list, const QString &begun,
+                                    const QStringList &about)
 {
     std::vector<Candidate> found = candidatesOf(list, u"id"_s, about);
     if (begun.size() <= shortId) {
@@ -127,12 +128,13 @@ public:
             return found;
         }
         if (kind == "request"_L1)
-            return idsOf(pageOf(routes::requests, requestsFor(asked.command)), asked.begun,
-                         requestRoutes.description);
+            return idCandidates(pageOf(routes::requests, requestsFor(asked.command)), asked.begun,
+                                requestRoutes.description);
         if (kind == "job"_L1)
-            return idsOf(pageOf(routes::jobs), asked.begun, jobRoutes.description);
+            return idCandidates(pageOf(routes::jobs), asked.begun, jobRoutes.description);
         if (kind == "mapping"_L1)
-            return idsOf(pageOf(routes::gitopsAppMappings), asked.begun, mappingRoutes.description);
+            return idCandidates(pageOf(routes::gitopsAppMappings), asked.begun,
+                                mappingRoutes.description);
         if ((kind == "name"_L1 && takesSecretNames(asked.command)) || kind == "name-or-id"_L1)
             return candidatesOf(pageOf(routes::secrets, {{names::search, asked.begun}}),
                                 u"secret_name"_s, {});

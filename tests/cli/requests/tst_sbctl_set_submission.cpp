@@ -78,7 +78,9 @@ class TestSbctlSetSubmission : public QObject
             qFatal("The test didn't release the response");
         if (m_failsFirstMember.exchange(false))
             response.body = withFirstMemberFailed(response.body);
-        response.cut = m_responsesToLose > 0 && m_responsesToLose-- > 0;
+        response.cut = m_responsesToLose > 0;
+        if (response.cut)
+            --m_responsesToLose;
         return response;
     }
 

@@ -193,9 +193,9 @@ private Q_SLOTS:
         QVERIFY2(comesToList(inbox, {read, u"change 10 secrets"_s, u"prod/service-0"_s,
                                      u"prod/service-1"_s}),
                  qPrintable(spokenRows(inbox).join(u'\n')));
-        QTRY_COMPARE(spokenRows(inbox).at(1),
-                     u"developer (developer@example.org), change 10 secrets, shop/staging, 1 is "
-                     "different, 0 of 1 approvals, 1 min old, Rotation"_s);
+        QTRY_COMPARE(
+            spokenRows(inbox).at(1),
+            u"developer (developer@example.org), change 10 secrets, shop/staging, 1 more listed separately, 0 of 1 approvals, 1 min old, Rotation"_s);
         QVERIFY(fixture.window().windowTitle().startsWith(u"(13)"_s));
         const auto places = [inbox] {
             test::settle();
