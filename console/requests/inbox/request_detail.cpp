@@ -30,6 +30,17 @@ bool isFinished(const api::AccessRequest &request)
     return !request.isPending() && request.status != api::RequestStatus::Approved;
 }
 
+QString whyNothingIsLeft(const ReadValues &values, bool hasAccessEnded)
+{
+    if (values.waiting == 0)
+        return RequestDetail::tr("All values have been revealed.");
+    return hasAccessEnded
+               ? RequestDetail::tr("Access has ended, so the remaining values can no longer be "
+                                   "revealed. Request them again if you still need them.")
+               : RequestDetail::tr("The time limit for revealing these values has passed. Request "
+                                   "them again if you still need them.");
+}
+
 } // namespace
 
 RequestDetail::RequestDetail(Session &session, const NameOf &projectName, QWidget *parent)
@@ -404,12 +415,7 @@ void RequestDetail::renderOutcome()
     api::AccessRequest adjusted = m_request;
     // Replace the server's text, because only the events show why no values are left.
     if (values && !isRevealable && !api::createsDatabaseUser(m_request))
-        adjusted.progressText = values->waiting == 0 ? tr("All values have been revealed.")
-                                : hasAccessEnded
-                                    ? tr("Access has ended, so the remaining values can no longer "
-                                         "be revealed. Request them again if you still need them.")
-                                    : tr("The time limit for revealing these values has passed. "
-                                         "Request them again if you still need them.");
+        adjusted.progressText = whyNothingIsLeft(*values, hasAccessEnded);
     QString outcome = isShown ? outcomeText(adjusted) : QString();
     // If the outcome is unknown, the text already says what to check.
     if (isOwn && m_request.status == api::RequestStatus::Failed && !isOutcomeUnknown(m_request))

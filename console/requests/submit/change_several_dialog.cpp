@@ -56,6 +56,20 @@ void showEntryResult(QLabel &label, const QString &text, const QString &tone)
     label.setVisible(!text.isEmpty());
 }
 
+/// `whyNot` is the reason why the changes can't form a set, if there is one.
+QString groupingText(bool isTogether, qsizetype count, const QString &whyNot)
+{
+    if (!whyNot.isEmpty())
+        return (isTogether ? ChangeSeveralDialog::tr("%1 Deselect “Decide together” to continue.")
+                           : ChangeSeveralDialog::tr("%1 Each will get its own request."))
+            .arg(whyNot);
+    return isTogether
+               ? ChangeSeveralDialog::tr(
+                     "Nothing will be written until all %1 changes are approved.")
+                     .arg(count)
+               : ChangeSeveralDialog::tr("A separate request will be created for each secret.");
+}
+
 } // namespace
 
 ChangeSeveralDialog::ChangeSeveralDialog(Session &session, std::vector<SecretToChange> secrets,
@@ -209,12 +223,7 @@ void ChangeSeveralDialog::showEffect()
     sendButton().setText(count > 1 ? tr("Request %1 &changes").arg(count) : tr("Request &change"));
     QStringList shared;
     const QString whyNot = offerTogether();
-    QStringList lines{
-        isTogether() ? tr("Nothing will be written until all %1 changes are approved.").arg(count)
-                     : tr("A separate request will be created for each secret.")};
-    if (!whyNot.isEmpty())
-        lines.front() = isTogether() ? tr("%1 Deselect “Decide together” to continue.").arg(whyNot)
-                                     : u"%1 %2"_s.arg(whyNot, tr("Each will get its own request."));
+    QStringList lines{groupingText(isTogether(), count, whyNot)};
     if (!m_entries.empty() && m_entries.front().draft.notBefore)
         lines.append(
             tr("Not before %1").arg(api::notBeforeText(m_entries.front().draft, currentTime())));
