@@ -209,9 +209,8 @@ void DecisionDialog::addTextField()
     m_text->setFixedHeight(fontMetrics().height() * 2 + spacing::two);
     const bool isOptional = m_action == DecisionAction::Approve;
     const bool isComment = isOptional || m_action == DecisionAction::Review;
-    const QString hint =
-        isOptional ? tr("Optional. Visible to anyone who can see the request.")
-                   : tr("Visible to anyone who can see the request. Don't include secrets.");
+    const QString hint = isOptional ? tr("Optional. Visible to anyone who can see the request.")
+                                    : tr("Others can read this. Don't include secrets.");
     addField(u"/text"_s, isComment ? tr("&Comment") : tr("Reaso&n"), m_text);
     m_text->setAccessibleDescription(hint);
     QList<QWidget *> beside{makeLabel(TextRole::Muted, hint, this)};
