@@ -38,7 +38,7 @@ struct VisibleSet
 /// Returns one indented line per member, with its ID and its secret.
 [[nodiscard]] QStringList idAndNameLines(const std::vector<api::AccessRequest> &members);
 /// Describes the members that were rejected, need attention, have an unknown outcome or failed, in
-/// that order, so that the worst news ends up next to the prompt. Each text appears once.
+/// that order, so that the worst one ends up next to the prompt. Each text appears once.
 [[nodiscard]] QStringList memberFailureLines(const VisibleSet &set);
 
 [[nodiscard]] QString openUndoText(const QUuid &undoId);

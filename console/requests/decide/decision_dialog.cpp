@@ -257,8 +257,8 @@ void DecisionDialog::takePreview(api::DecisionPreview preview)
     const bool isFirst = m_input.seen.isEmpty();
     const bool hasOtherToken = preview.token != m_view->preview().token;
     const State before = std::exchange(m_state, State::Current);
-    // News that arrives in the background may go unread. Keeping the old token makes the server
-    // refuse the next attempt, and only then does the news count as seen.
+    // An update that arrives in the background may go unread. Keeping the old token makes the
+    // server refuse the next attempt, and only then does the update count as seen.
     if (before == State::Refused || preview.updateText.isEmpty())
         m_input.seen = preview.token;
     // Keep listing the same requests, including any that stop being routine.

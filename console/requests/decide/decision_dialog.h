@@ -39,7 +39,7 @@ private:
         /// Nothing can be sent before the first preview, or after one has failed.
         Loading,
         Current,
-        /// The server refused the decision because of news, which the next preview will show.
+        /// The server refused the decision because of an update, which the next preview shows.
         Refused,
         /// None of the requests can be decided.
         Closed,
