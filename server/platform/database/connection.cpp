@@ -348,6 +348,7 @@ QueryResult Connection::run(const QString &sql, std::span<const SqlValue> values
         query.bindValue(place++, bound);
     }
     ++m_counters->roundTrips;
+    ++m_counters->statements;
     const auto finishing = qScopeGuard([&] { finish(query, ordered); });
     if (!query.exec())
         throw errorOf(query.lastError());

@@ -67,7 +67,8 @@ ConnectionStats Database::figures() const
             .busy = m_counters->busy,
             .opened = m_counters->opened,
             .failed = m_counters->failed,
-            .roundTrips = m_counters->roundTrips};
+            .roundTrips = m_counters->roundTrips,
+            .statements = m_counters->statements};
 }
 
 void Database::closeThreadConnection() const

@@ -35,6 +35,8 @@ struct ConnectionStats
     quint64 failed = 0;
     /// Number of times that a thread waited for a response.
     quint64 roundTrips = 0;
+    /// Number of statements with placeholders. Several can share a round trip.
+    quint64 statements = 0;
 };
 
 /// Counters that all connections of one database update.
@@ -45,6 +47,7 @@ struct ConnectionCounters
     std::atomic<quint64> opened = 0;
     std::atomic<quint64> failed = 0;
     std::atomic<quint64> roundTrips = 0;
+    std::atomic<quint64> statements = 0;
 };
 
 /// Follows what happens on a database's connections. Called on the connection's own thread.

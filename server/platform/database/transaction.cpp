@@ -101,6 +101,16 @@ int Transaction::execute(const QString &sql, std::span<const SqlValue> values)
     return run(sql, values).changed;
 }
 
+void Transaction::send(const QString &sql, std::initializer_list<SqlValue> values)
+{
+    send(sql, std::span(values.begin(), values.size()));
+}
+
+void Transaction::send(const QString &sql, std::span<const SqlValue> values)
+{
+    run(sql, values);
+}
+
 void Transaction::planForTheseValues()
 {
     m_connection.run(u"SET LOCAL plan_cache_mode = force_custom_plan"_s);

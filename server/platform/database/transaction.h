@@ -71,6 +71,14 @@ public:
     /// Returns the number of changed rows.
     int execute(const QString &sql, std::initializer_list<SqlValue> values = {});
     int execute(const QString &sql, std::span<const SqlValue> values);
+    /// Like execute(), for a statement whose result nobody reads. It costs no round trip, because
+    /// it travels with the next statement that is waited for, or with the commit. The order of the
+    /// statements stays the same, and each still gets its own snapshot.
+    ///
+    /// If it fails, that later call throws. So don't use it if you catch its errors, or if
+    /// something outside the database depends on its having run.
+    void send(const QString &sql, std::initializer_list<SqlValue> values = {});
+    void send(const QString &sql, std::span<const SqlValue> values);
 
     /// Plans every later statement in this transaction for its actual values. Use this for lists
     /// with optional filters, where a generic plan couldn't use an index.
