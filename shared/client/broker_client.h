@@ -52,6 +52,7 @@ struct DocumentResponse
 struct RevealedValue
 {
     QUuid wrapId = {};
+    QUuid requestId = {};
     QString keyName = {};
     core::SecretBytes value = {};
 };

@@ -134,6 +134,7 @@ inline constexpr char requestTimeline[] = "/api/v1/requests/{id}/timeline";
 inline constexpr char requestWraps[] = "/api/v1/requests/{id}/wraps";
 inline constexpr char requestWrap[] = "/api/v1/requests/{id}/wraps/{wrap_id}";
 inline constexpr char requestWrapConsume[] = "/api/v1/requests/{id}/wraps/{wrap_id}/consume";
+inline constexpr char reveals[] = "/api/v1/reveals";
 
 inline constexpr char overview[] = "/api/v1/overview";
 inline constexpr char requestGitops[] = "/api/v1/requests/{id}/gitops";
