@@ -48,6 +48,9 @@ struct DiscoveredSecret
     QString version = {};
     QString checksum = {};
     OpenEnum<SecretStatus> status = SecretStatus::Present;
+    /// True if the secret has no value that an agent can read, for example because it's disabled.
+    /// Otherwise unset, never false.
+    std::optional<bool> unreadable = {};
     /// As reported by the provider.
     std::optional<core::Timestamp> createdAtSource = {};
     std::optional<core::Timestamp> updatedAtSource = {};
@@ -101,6 +104,7 @@ struct DiscoveredSecret
             field("version", &Secret::version).readableIfSet(),
             field("checksum", &Secret::checksum).readableIfSet(),
             field("status", &Secret::status).readable(),
+            field("unreadable", &Secret::unreadable).readableIfSet().computed(),
             field("created_at_source", &Secret::createdAtSource).readableIfSet().titled("created"),
             field("updated_at_source", &Secret::updatedAtSource).readableIfSet().titled("updated"),
             field("first_seen_at", &Secret::firstSeenAt).readable(),

@@ -158,6 +158,8 @@ struct SeenSecret
     std::optional<core::Timestamp> updatedAt = {};
     std::optional<core::Timestamp> expiresAt = {};
     std::optional<core::Timestamp> versionCreatedAt = {};
+    /// True if the secret has no value that can be read, for example because it's disabled.
+    bool isUnreadable = false;
 };
 
 struct SeenSecrets

@@ -3,6 +3,7 @@
 #include "cli/locks/own_orders.h"
 #include "cli/locks/plain_question.h"
 #include "cli/requests/copy/copy_checks.h"
+#include "cli/requests/read/read_submission.h"
 #include "cli/requests/submit/set_checks.h"
 #include "cli/requests/submit/set_submission.h"
 #include "cli/requests/submit/value_warnings.h"

@@ -2,14 +2,12 @@
 
 #include "cli/locks/own_orders.h"
 #include "cli/locks/signed_requests.h"
-#include "cli/requests/submit/set_checks.h"
 #include "cli/requests/submit/set_submission.h"
 #include "cli/requests/submit/submit_commands.h"
 #include "cli/requests/view/request_view.h"
 #include "cli/terminal/interruption.h"
 #include "cli/terminal/terminal_text.h"
 #include "cli/terminal/time_input.h"
-#include "shared/api/access_text.h"
 #include "shared/core/clock.h"
 #include "shared/core/wording.h"
 
@@ -34,31 +32,6 @@ void stopIfInterrupted(const QString &consequence)
 {
     if (Interruption::hasCome())
         stop(u"Interrupted. "_s + consequence, exit_codes::refused);
-}
-
-void printHowToApprove(const api::AccessRequest &request)
-{
-    printError(request.url.isEmpty()
-                   ? u"Ask an approver to run: sbctl approve %1"_s.arg(shortIdOf(request.id))
-                   : terminalSafe(request.url));
-}
-
-/// Prints the submitted set. If the command is being rerun under timed access, no approval is
-/// needed, so the secrets aren't listed again.
-void printSubmittedReads(const VisibleSet &set)
-{
-    const core::Timestamp now = core::SystemClock().now();
-    if (!std::ranges::all_of(set.members, [&](const api::AccessRequest &member) {
-            return member.accessRequestId && api::hasRunningAccess(member, now);
-        }))
-        return printSubmittedSet(set, printError);
-    const auto firstToEnd =
-        std::ranges::min_element(set.members, {}, [](const api::AccessRequest &member) {
-            return member.accessEndsAt.value();
-        });
-    printError(u"Requested "_s + setTitle(set));
-    printError(
-        u"Using your timed access, which ends in %1."_s.arg(api::accessLeftText(*firstToEnd, now)));
 }
 
 /// Refreshes all reads, using one call per set. Returns the minimum delay before the next poll.
@@ -277,18 +250,11 @@ bool AwaitedRead::mayWithdraw() const
     return m_isOwn && (isOpen() || m_request.status == RequestStatus::Executed);
 }
 
-void requestTogether(Session &session, AwaitedReads &reads, const RequestTargets &targets,
-                     const std::vector<QStringList> &keys)
+void printHowToApprove(const api::AccessRequest &request)
 {
-    if (targets.size() == 1)
-        return reads.emplace_back(session, keys.front()).request(targets.front().draft);
-    const VisibleSet set = submitSet(session, targets, setOfReads(targets, keys));
-    for (std::size_t at = 0; at < targets.size(); ++at)
-        reads.emplace_back(session, keys[at]).takeMember(set.members[at]);
-    printSubmittedReads(set);
-    warnOfMembers(set);
-    if (set.state.counts.pending > 0)
-        printHowToApprove(set.members.front());
+    printError(request.url.isEmpty()
+                   ? u"Ask an approver to run: sbctl approve %1"_s.arg(shortIdOf(request.id))
+                   : terminalSafe(request.url));
 }
 
 void withdrawReads(const AwaitedReads &reads, std::size_t first)

@@ -82,10 +82,7 @@ private:
 
 using AwaitedReads = std::deque<AwaitedRead>;
 
-/// Requests a read of each target, using the element of `keys` at the same index, and adds it to
-/// `reads`. Multiple targets are submitted as a set.
-void requestTogether(Session &session, AwaitedReads &reads, const RequestTargets &targets,
-                     const std::vector<QStringList> &keys);
+void printHowToApprove(const api::AccessRequest &request);
 
 /// Withdraws the reads starting at index `first`.
 void withdrawReads(const AwaitedReads &reads, std::size_t first = 0);

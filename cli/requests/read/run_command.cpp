@@ -4,6 +4,7 @@
 #include "cli/core/pipeline_login.h"
 #include "cli/requests/read/awaited_read.h"
 #include "cli/requests/read/current_keys.h"
+#include "cli/requests/read/read_submission.h"
 #include "cli/requests/read/run_reads.h"
 #include "cli/requests/view/request_view.h"
 #include "cli/terminal/other_program.h"
