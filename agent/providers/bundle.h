@@ -3,6 +3,7 @@
 
 #include "agent/providers/json_layout.h"
 #include "agent/providers/provider.h"
+#include "shared/api/value_type.h"
 #include "shared/codec/file_text.h"
 #include "shared/codec/object_members.h"
 #include "shared/core/result.h"
@@ -54,6 +55,7 @@ public:
         QString key = {};
         /// A string as its raw text, any other type as JSON text.
         core::SecretBytes bytes = {};
+        std::optional<api::ValueType> type = {};
     };
 
     /// Returns the existing keys among `wanted`, or all keys if `wanted` is empty, in the bundle's

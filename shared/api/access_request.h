@@ -11,6 +11,7 @@
 #include "shared/api/request_set.h"
 #include "shared/api/request_summary.h"
 #include "shared/api/value_findings.h"
+#include "shared/api/value_type.h"
 
 #include <algorithm>
 
@@ -208,6 +209,9 @@ struct AccessRequest
     QJsonObject generatedValues = {};
     /// The subset of `targetKeys` that the patch removes.
     QStringList removedKeys = {};
+    /// Maps each key that was submitted with a type to the name of its ValueType. It isn't shown to
+    /// anyone, because a type such as `null` gives the value away.
+    QJsonObject valueTypes = {};
     /// True if the patch deletes the whole secret. Such a patch has no keys.
     bool deletesSecret = false;
     /// True if the patch undoes the delete request that `undoesId` refers to. Such a patch has no
@@ -457,6 +461,7 @@ struct AccessRequest
             field("target_keys", &R::targetKeys).readable(),
             field("generated_values", &R::generatedValues).readableIfSet(),
             field("removed_keys", &R::removedKeys).readableIfSet(),
+            field("value_types", &R::valueTypes),
             field("deletes_secret", &R::deletesSecret).readableIfSet(),
             field("restores_secret", &R::restoresSecret).readableIfSet(),
             field("target_version", &R::targetVersion).readableIfSet(),

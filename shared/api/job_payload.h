@@ -3,6 +3,7 @@
 
 #include "shared/api/location.h"
 #include "shared/api/value_kinds.h"
+#include "shared/api/value_type.h"
 #include "shared/core/result.h"
 
 namespace sb::api {
@@ -12,11 +13,14 @@ struct WrapOfKey
 {
     QUuid id = {};
     QString key = {};
+    /// If it's unset, the agent keeps the type of the key's current value where it can.
+    std::optional<OpenEnum<ValueType>> type = {};
 
     static constexpr auto fields()
     {
         return FieldList{field("wrap_id", &WrapOfKey::id).readable(),
-                         field("key_name", &WrapOfKey::key).readable()};
+                         field("key_name", &WrapOfKey::key).readable(),
+                         field("type", &WrapOfKey::type).readableIfSet()};
     }
 };
 

@@ -55,6 +55,8 @@ struct RevealedValue
     QUuid requestId = {};
     QString keyName = {};
     core::SecretBytes value = {};
+    /// Unset if the agent didn't report a type.
+    std::optional<api::ValueType> type = {};
 };
 
 /// One key of a patch.
@@ -70,6 +72,10 @@ struct PatchValue
     bool isRemoved = false;
     /// Set if somebody else enters the value.
     std::optional<api::ValueAsk> ask = {};
+    /// The type to write `value` with. By default, the key keeps its type where possible.
+    std::optional<api::ValueType> type = {};
+    /// For an unencrypted type: the wrap in which the requester revealed the original.
+    std::optional<QUuid> copiedWrapId = {};
 };
 
 /// An access request before it's submitted, without values. Only the fields that a requester can

@@ -1,6 +1,7 @@
 // An encrypted value on its way between requester and agent (table secret_wraps).
 #pragma once
 
+#include "shared/api/value_type.h"
 #include "shared/core/timestamp.h"
 
 #include <optional>
@@ -25,6 +26,9 @@ struct SecretWrap
     int byteLength = 0;
     /// The value is not text. Set only for the key `value` of a new wrap.
     bool isBinary = false;
+    /// For a value of a read: its type, if the agent reported one. A change keeps the types of its
+    /// values in AccessRequest::valueTypes.
+    std::optional<api::ValueType> type = {};
     /// The encrypted result of the value checks. Empty if the value wasn't checked.
     QByteArray checkResult = {};
     core::Timestamp expiresAt = {};

@@ -10,7 +10,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 const QString wrapMetadata = uR"(
-    w.id, w.request_id, w.key_name, w.kms_key_id, w.byte_length, sb_us(w.expires_at) AS expires_at,
+    w.id, w.request_id, w.key_name, w.kms_key_id, w.byte_length, w.value_type, sb_us(w.expires_at) AS expires_at,
     w.expires_at <= clock_timestamp() AS expired, sb_us(w.consumed_at) AS consumed_at, w.consumed_by_agent,
     w.consumed_by_claim, w.consumed_by_user, w.reveal_mark, sb_us(w.shredded_at) AS shredded_at,
     sb_us(w.superseded_at) AS superseded_at, sb_us(w.created_at) AS created_at)"_s;
@@ -27,6 +27,7 @@ domain::SecretWrap metadataFrom(const Row &row)
         .keyName = row.text("key_name"_L1),
         .kmsKeyId = row.text("kms_key_id"_L1),
         .byteLength = static_cast<int>(row.integer("byte_length"_L1)),
+        .type = api::fromName<api::ValueType>(row.text("value_type"_L1)),
         .expiresAt = row.time("expires_at"_L1),
         .expired = row.flag("expired"_L1),
         .consumedAt = row.optionalTime("consumed_at"_L1),
@@ -50,11 +51,13 @@ domain::SecretWrap wrapFrom(const Row &row)
     return wrap;
 }
 
-const RowInserts insertWraps(u"INSERT INTO secret_wraps (id, request_id, key_name, "
-                             u"encrypted_value, nonce, data_key_ciphertext, kms_key_id, "
-                             "byte_length, is_binary, check_result, expires_at) VALUES "_s,
-                             u"(?, ?, ?, ?, ?, ?, ?, ?, ?, nullif(?::bytea, ''), "_s +
-                                 endOfLifetime + u')');
+const RowInserts
+    insertWraps(u"INSERT INTO secret_wraps (id, request_id, key_name, "
+                u"encrypted_value, nonce, data_key_ciphertext, kms_key_id, "
+                "byte_length, is_binary, value_type, check_result, expires_at) VALUES "_s,
+                u"(?, ?, ?, ?, ?, ?, ?, ?, ?, nullif(?::text, ''), "
+                u"nullif(?::bytea, ''), "_s +
+                    endOfLifetime + u')');
 
 std::vector<SqlValue> valuesOf(std::span<const domain::SecretWrap> wraps, const Lifetime &lifetime)
 {
@@ -63,7 +66,8 @@ std::vector<SqlValue> valuesOf(std::span<const domain::SecretWrap> wraps, const 
         values.insert(values.end(),
                       {wrap.id, wrap.requestId, wrap.keyName, wrap.encryptedValue, wrap.nonce,
                        wrap.dataKeyCiphertext, wrap.kmsKeyId, wrap.byteLength, wrap.isBinary,
-                       wrap.checkResult, lifetime.start, lifetime.seconds});
+                       wrap.type ? api::toName(*wrap.type) : QString(), wrap.checkResult,
+                       lifetime.start, lifetime.seconds});
     return values;
 }
 
