@@ -167,7 +167,8 @@ struct Undo
     static constexpr QLatin1StringView schemaName{"Undo"};
 
     core::Timestamp at = {};
-    /// The next three members are set only if the caller may see the undo request.
+    /// The next three members are set only if the caller may see the undo request. The secret's
+    /// team also gets the requester.
     std::optional<QUuid> requestId = {};
     std::optional<QUuid> requesterId = {};
     QString requesterName = {};
@@ -221,7 +222,8 @@ struct AccessRequest
     QString targetVersion = {};
     /// This member and the next one never leave the server.
     std::optional<core::Timestamp> targetVersionCreatedAt = {};
-    /// For a restore: true if its workflow requires less than the delete's workflow did.
+    /// For a restore, or the undo of a teammate's change: true if its workflow requires less than
+    /// the workflow of the undone request did.
     bool hasWeakerRule = false;
     /// The executed patch or delete that this request undoes.
     std::optional<QUuid> undoesId = {};

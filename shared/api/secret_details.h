@@ -210,6 +210,11 @@ struct SecretHistoryEntry
     QString laterText = {};
     /// The remaining members are set only for requests.
     std::optional<QUuid> requestId = {};
+    /// False for a teammate's change, which the caller only sees in the history.
+    bool mayOpenRequest = false;
+    /// These two mean the same as in AccessRequest.
+    std::optional<QUuid> setId = {};
+    std::optional<std::int64_t> setSize = {};
     QString requesterName = {};
     QString requesterEmail = {};
     QStringList keys = {};
@@ -238,6 +243,9 @@ struct SecretHistoryEntry
                          field("text", &E::text).readable(),
                          field("later_text", &E::laterText).readableIfSet(),
                          field("request_id", &E::requestId).readableIfSet(),
+                         field("may_open_request", &E::mayOpenRequest).readable(),
+                         field("set_id", &E::setId).readableIfSet(),
+                         field("set_size", &E::setSize).readableIfSet(),
                          field("requester_name", &E::requesterName).readableIfSet(),
                          field("requester_email", &E::requesterEmail).readableIfSet(),
                          field("keys", &E::keys).readableIfSet(),
