@@ -147,6 +147,7 @@ void addApiRoutes(handlers::Routes &routes, ServiceSet &set)
     addSecretHistoryRoutes(routes, set.unitOfWork);
     addPreviewRoutes(routes, set.unitOfWork);
     addClaimRoutes(routes, set.jobQueue, set.idleAgents, set.queueWatch);
+    addJobResultRoutes(routes, set.jobQueue);
     addAgentWrapRoutes(routes, set.wrapExchange);
     addDiscoveryRoutes(routes, set.unitOfWork);
     if (set.config.gitops.enabled) {

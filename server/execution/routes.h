@@ -15,6 +15,7 @@ class Routes;
 void addJobRoutes(Routes &routes, const services::JobAdmin &jobs);
 void addClaimRoutes(Routes &routes, const services::JobQueue &jobs,
                     services::IdleAgents &idleAgents, services::QueueWatch &queueWatch);
+void addJobResultRoutes(Routes &routes, const services::JobQueue &jobs);
 void addAgentWrapRoutes(Routes &routes, const services::WrapExchange &exchange);
 
 } // namespace sb::handlers
