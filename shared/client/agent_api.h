@@ -61,6 +61,8 @@ struct ClaimedJob
     std::optional<EarlierWrite> earlierWrite = {};
     /// Counted from when the response arrived, so this machine's clock doesn't matter.
     std::chrono::milliseconds leaseLeft = {};
+    /// For a read: the key that encrypts its values, sealed to the agent's public key.
+    std::optional<crypto::SealedEnvelope> dataKey = {};
 };
 
 /// Which of a store's jobs the agent currently doesn't want.

@@ -64,15 +64,12 @@ core::Failure unopenable(const QString &what)
         .retryAfterSeconds = 30});
 }
 
-core::Result<StoredEnvelope> seal(Kms &kms, const QByteArray &associatedData,
-                                  std::span<const unsigned char> value)
+core::Result<StoredEnvelope> sealWith(const DataKey &key, const QByteArray &associatedData,
+                                      std::span<const unsigned char> value)
 {
-    const auto key = kms.generateDataKey();
-    if (!key)
-        return core::failure(key);
     StoredEnvelope envelope{
-        .nonce = randomNonce(), .wrappedKey = key->wrapped, .kmsKeyId = key->keyId};
-    auto ciphertext = aesGcmSeal(key->plaintext.span(), envelope.nonce, associatedData, value);
+        .nonce = randomNonce(), .wrappedKey = key.wrapped, .kmsKeyId = key.keyId};
+    auto ciphertext = aesGcmSeal(key.plaintext.span(), envelope.nonce, associatedData, value);
     if (!ciphertext)
         return core::failure(
             core::Error{.code = core::ErrorCode::Internal,
@@ -82,30 +79,76 @@ core::Result<StoredEnvelope> seal(Kms &kms, const QByteArray &associatedData,
     return envelope;
 }
 
+core::Result<StoredEnvelope> seal(Kms &kms, const QByteArray &associatedData,
+                                  std::span<const unsigned char> value)
+{
+    const auto key = kms.generateDataKey();
+    if (!key)
+        return core::failure(key);
+    return sealWith(*key, associatedData, value);
+}
+
+core::Result<core::SecretBytes> dataKeyOf(Kms &kms, const StoredEnvelope &envelope)
+{
+    auto key = kms.decryptDataKey(envelope.wrappedKey, envelope.kmsKeyId);
+    // This usually means that the KMS has lost the key or has a different one. An operator can fix
+    // that, so we report a temporary error.
+    if (!key && key.error().code != core::ErrorCode::Unavailable)
+        return unopenable(u"the data key belongs to another KMS"_s);
+    return key;
+}
+
+core::Result<core::SecretBytes> openWith(Kms &kms, const core::SecretBytes &key,
+                                         const QByteArray &associatedData,
+                                         const StoredEnvelope &envelope)
+{
+    auto value = aesGcmOpen(key.span(), envelope.nonce, associatedData, envelope.ciphertext);
+    if (value)
+        return value;
+    if (!tryKms(kms))
+        return unopenable(u"the KMS returns the wrong keys when decrypting data keys"_s);
+    return core::failure(
+        core::Error{.code = core::ErrorCode::Internal,
+                    .message = u"The stored value cannot be decrypted."_s,
+                    .internal = u"the ciphertext or its associated data has changed"_s});
+}
+
 core::Result<core::SecretBytes> open(Kms &kms, const QByteArray &associatedData,
                                      const StoredEnvelope &envelope)
 {
-    const auto tampered = [](const QString &what) {
-        return core::failure(core::Error{.code = core::ErrorCode::Internal,
-                                         .message = u"The stored value cannot be decrypted."_s,
-                                         .internal = what});
-    };
-    const auto key = kms.decryptDataKey(envelope.wrappedKey, envelope.kmsKeyId);
-    if (!key && key.error().code == core::ErrorCode::Unavailable)
-        return core::failure(key);
-    // This usually means that the KMS has lost the key or has a different one. An operator can fix
-    // that, so we report a temporary error.
+    const auto key = dataKeyOf(kms, envelope);
     if (!key)
-        return unopenable(u"the data key belongs to another KMS"_s);
-    auto value = aesGcmOpen(key->span(), envelope.nonce, associatedData, envelope.ciphertext);
-    if (!value && !tryKms(kms))
-        return unopenable(u"the KMS returns the wrong keys when decrypting data keys"_s);
-    if (!value)
-        return tampered(u"the ciphertext or its associated data has changed"_s);
-    return value;
+        return core::failure(key);
+    return openWith(kms, *key, associatedData, envelope);
 }
 
 } // namespace
+
+core::Result<StoredEnvelope> WrapSealer::seal(const WrapBinding &binding,
+                                              std::span<const unsigned char> value)
+{
+    if (!m_key) {
+        auto key = m_kms.generateDataKey();
+        if (!key)
+            return core::failure(key);
+        m_key = std::move(*key);
+    }
+    return sealWith(*m_key, associatedDataOf(binding), value);
+}
+
+core::Result<core::SecretBytes> WrapOpener::open(const WrapBinding &binding,
+                                                 const StoredEnvelope &envelope)
+{
+    const std::pair name(envelope.kmsKeyId, envelope.wrappedKey);
+    auto known = m_keys.find(name);
+    if (known == m_keys.end()) {
+        auto key = dataKeyOf(m_kms, envelope);
+        if (!key)
+            return core::failure(key);
+        known = m_keys.emplace(name, std::move(*key)).first;
+    }
+    return openWith(m_kms, known->second, associatedDataOf(binding), envelope);
+}
 
 core::Result<StoredEnvelope> sealForStorage(Kms &kms, const WrapBinding &binding,
                                             std::span<const unsigned char> value)

@@ -1,10 +1,11 @@
-// Encrypts values for storage: AES-256-GCM with a separate data key for each value. The associated
-// data binds the ciphertext to its row. An attacker with write access to the database cannot move
-// it to another key or request (invariant S5).
+// Encrypts values for storage with AES-256-GCM. Values that are stored together share a data key,
+// and each has its own nonce. The associated data binds the ciphertext to its row. An attacker with
+// write access to the database cannot move it to another key or request (invariant S5).
 #pragma once
 
 #include "server/platform/crypto/kms.h"
 
+#include <map>
 #include <span>
 
 #include <QUuid>
@@ -53,6 +54,39 @@ struct StoredEnvelope
     QByteArray nonce = {};
     QByteArray wrappedKey = {};
     QString kmsKeyId = {};
+};
+
+/// Seals any number of values under one data key, which it gets from the KMS for the first value.
+/// Keep it no longer than the call that stores them.
+class WrapSealer
+{
+public:
+    explicit WrapSealer(Kms &kms) : m_kms(kms) {}
+
+    /// Fails like `sealForStorage`.
+    [[nodiscard]] core::Result<StoredEnvelope> seal(const WrapBinding &binding,
+                                                    std::span<const unsigned char> value);
+
+private:
+    Kms &m_kms;
+    std::optional<DataKey> m_key;
+};
+
+/// Opens any number of values, and asks the KMS once for each distinct data key. Keep it no longer
+/// than the call that needs them.
+class WrapOpener
+{
+public:
+    explicit WrapOpener(Kms &kms) : m_kms(kms) {}
+
+    /// Fails like `openFromStorage`.
+    [[nodiscard]] core::Result<core::SecretBytes> open(const WrapBinding &binding,
+                                                       const StoredEnvelope &envelope);
+
+private:
+    Kms &m_kms;
+    /// Data keys by KMS key ID and wrapped key.
+    std::map<std::pair<QString, QByteArray>, core::SecretBytes> m_keys;
 };
 
 /// Fails with Unavailable when the KMS is unavailable, and with Internal when its data key does not
