@@ -16,6 +16,8 @@
 
 namespace sb::cli {
 
+[[nodiscard]] QString notRespondingText();
+
 /// Tracks a read request for some of a secret's keys until their values can be revealed.
 class AwaitedRead
 {
