@@ -53,7 +53,8 @@ struct QueryResult
 class Transaction
 {
 public:
-    /// Reconnects first if the connection is lost. Throws StorageError.
+    /// BEGIN travels with the first statement. A connection that was lost before then is silently
+    /// replaced. Throws StorageError.
     explicit Transaction(Connection &connection, Access access = Access::ReadWrite);
     Transaction(const Transaction &) = delete;
     Transaction &operator=(const Transaction &) = delete;
@@ -76,7 +77,9 @@ public:
     /// statements stays the same, and each still gets its own snapshot.
     ///
     /// If it fails, that later call throws. So don't use it if you catch its errors, or if
-    /// something outside the database depends on its having run.
+    /// something outside the database depends on its having run. Statements that travel together
+    /// also share statement_timestamp(), which decides whether a grant has ended. So don't use it
+    /// to wait for a lock right before reading someone's roles.
     void send(const QString &sql, std::initializer_list<SqlValue> values = {});
     void send(const QString &sql, std::span<const SqlValue> values);
 
