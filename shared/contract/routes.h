@@ -91,6 +91,7 @@ inline constexpr char agentJobComplete[] = "/api/v1/agents/{id}/jobs/{job_id}/co
 inline constexpr char agentJobRenew[] = "/api/v1/agents/{id}/jobs/{job_id}/renew";
 inline constexpr char agentJobRelease[] = "/api/v1/agents/{id}/jobs/{job_id}/release";
 inline constexpr char agentJobWrite[] = "/api/v1/agents/{id}/jobs/{job_id}/write";
+inline constexpr char agentJobValues[] = "/api/v1/agents/{id}/jobs/{job_id}/values";
 inline constexpr char agentJobDatabaseUser[] = "/api/v1/agents/{id}/jobs/{job_id}/database-user";
 inline constexpr char agentDek[] = "/api/v1/agents/{id}/dek";
 inline constexpr char agentSecretsBulk[] = "/api/v1/agents/{id}/secrets/bulk";
