@@ -6,7 +6,7 @@ namespace sb::domain {
 
 namespace {
 
-constexpr EnumNames<NotificationEvent, 19> eventNames{
+constexpr EnumNames<NotificationEvent, 20> eventNames{
     {{NotificationEvent::Submitted, u"submitted"},
      {NotificationEvent::Approved, u"approved"},
      {NotificationEvent::Rejected, u"rejected"},
@@ -23,6 +23,7 @@ constexpr EnumNames<NotificationEvent, 19> eventNames{
      {NotificationEvent::Answered, u"answered"},
      {NotificationEvent::Reminded, u"reminded"},
      {NotificationEvent::EmergencyCalled, u"emergency_called"},
+     {NotificationEvent::UndoRequested, u"undo_requested"},
      {NotificationEvent::SecretsDue, u"secrets_due"},
      {NotificationEvent::ChangedOutside, u"changed_outside"},
      {NotificationEvent::Invited, u"invited"}}};

@@ -33,6 +33,9 @@ enum class NotificationEvent {
     Reminded,
     /// The requester alerted the emergency approvers.
     EmergencyCalled,
+    /// Sent to the requester of a change when someone else asks to undo it. They may not be allowed
+    /// to see the undo.
+    UndoRequested,
     /// The next two are about a watched environment rather than a request.
     SecretsDue,
     ChangedOutside,

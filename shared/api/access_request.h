@@ -225,6 +225,9 @@ struct AccessRequest
     /// For a restore, or the undo of a teammate's change: true if its workflow requires less than
     /// the workflow of the undone request did.
     bool hasWeakerRule = false;
+    /// True if the secret's team may read the justification in the history. Only used within the
+    /// server.
+    bool sharesReason = false;
     /// The executed patch or delete that this request undoes.
     std::optional<QUuid> undoesId = {};
     /// The `version_before`, `version_after` and `executed_at` of the request that is being undone.
@@ -469,6 +472,7 @@ struct AccessRequest
             field("target_version", &R::targetVersion).readableIfSet(),
             field("target_version_created_at", &R::targetVersionCreatedAt),
             field("has_weaker_rule", &R::hasWeakerRule),
+            field("shares_reason", &R::sharesReason),
             field("undoes_id", &R::undoesId).readableIfSet(),
             field("undone", &R::undone).readableIfSet(),
             field("overwrite_newer", &R::overwriteNewer).readableIfSet(),

@@ -2,6 +2,7 @@
 
 #include "shared/client/secret_member.h"
 #include "shared/client/typed_method.h"
+#include "shared/core/uuid_text.h"
 
 #include <algorithm>
 #include <ranges>
@@ -187,6 +188,11 @@ void writeUndo(JsonWriter &json, const UndoDraft &draft)
         json.field(u"overwrite_newer", *draft.overwriteNewer);
 }
 
+ApiCall changesCall(const QString &filter, const QString &id)
+{
+    return {.path = contract::pathOf(routes::changes) + queryText({{filter, id}})};
+}
+
 ApiCall undoCall(const QUuid &id, const UndoDraft &draft, const KeyText &key)
 {
     JsonWriter json;
@@ -360,6 +366,9 @@ RequestApi::RequestApi(const BrokerClient &broker)
                   return creation(contract::pathOf(routes::requestComments, id), key,
                                   api::creationBody(api::Comment{.text = text}));
               }),
+      changesById(broker, [](const QString &id) { return changesCall(names::idPrefix, id); }),
+      changesOfSet(broker,
+                   [](const QUuid &id) { return changesCall(names::setId, core::toText(id)); }),
       previewUndo(broker, callAt(routes::requestUndo)), undo(broker, undoCall),
       remind(broker, postWithoutBody(routes::requestRemind)),
       callEmergency(broker, postWithoutBody(routes::requestCallEmergency)),

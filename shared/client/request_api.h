@@ -3,6 +3,7 @@
 
 #include "shared/api/decision.h"
 #include "shared/api/explanation.h"
+#include "shared/api/finished_change.h"
 #include "shared/api/overview.h"
 #include "shared/api/secret_details.h"
 #include "shared/client/typed_response.h"
@@ -170,6 +171,10 @@ public:
     /// Oldest first.
     const Method<Page<api::Comment>, QUuid> comments;
     const Method<api::Comment, QUuid, QString, KeyText> comment;
+    /// Both of these find changes to the secrets of the caller's team, even if the caller can't see
+    /// their requests. The string is an ID, or at least its first 4 characters.
+    const Method<Page<api::FinishedChange>, QString> changesById;
+    const Method<Page<api::FinishedChange>, QUuid> changesOfSet;
     /// Both of these take the ID of the executed change, and fail with an explanation if it can't
     /// be undone.
     const Method<api::UndoPreview, QUuid> previewUndo;

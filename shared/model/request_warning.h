@@ -86,7 +86,7 @@ inline constexpr auto knownWarnings = std::to_array<KnownWarning>({
      u"This request restores a deleted secret. Applications will be able to read its values "
      u"again."},
     {u"weaker_rule", u"warning",
-     u"The workflow for this restore is less strict than the one used for the deletion."},
+     u"The workflow for this undo is less strict than the one used for the original request."},
     {u"other_version_deleted", u"danger",
      u"The secret was updated just before it was deleted, so the deleted version is not the one "
      u"that was approved."},
