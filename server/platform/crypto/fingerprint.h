@@ -28,6 +28,8 @@ enum class FingerprintUse {
     InvitationLinkKey = 11,
     /// Key that encrypts the result of the value checks for one value.
     CheckResultKey = 12,
+    /// Key that encrypts the values that an agent sends under one claim.
+    ClaimDataKey = 13,
 };
 
 /// Returns 32 bytes. The same bytes have a different fingerprint for each use.

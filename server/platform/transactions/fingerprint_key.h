@@ -117,6 +117,14 @@ public:
     [[nodiscard]] core::Result<core::SecretBytes> openCheckResult(const QUuid &wrapId,
                                                                   const QByteArray &sealed) const;
 
+    /// Returns the key with which an agent encrypts the values of a read on their way to the
+    /// server. It's derived, so that a claim needs neither the key service nor a stored key, and
+    /// any server can receive the values. Nothing is stored under it.
+    [[nodiscard]] core::SecretBytes dataKeyOfClaim(const QUuid &claimId) const
+    {
+        return keyFor(crypto::FingerprintUse::ClaimDataKey, claimId.toRfc4122());
+    }
+
     /// Decrypts the stored key. Returns the KMS's error if it was wrapped with a different KMS key.
     [[nodiscard]] static core::Result<core::SecretBytes> unwrap(crypto::Kms &kms,
                                                                 const storage::WrappedKey &stored);
