@@ -93,7 +93,7 @@ void store_links::holdNames(Transaction &tx)
     static const QString holdAll =
         u"SELECT FROM pg_advisory_xact_lock_shared(hashtextextended('names of stores', 0))"_s;
 
-    (void)tx.query(holdAll);
+    tx.send(holdAll);
 }
 
 std::vector<domain::KnownStore> store_links::listKnown(Transaction &tx, const QUuid &agentId)

@@ -481,7 +481,8 @@ QByteArray Application::Parts::metricsText()
                            .opened = pool.opened,
                            .failed = pool.failed,
                            .outOfRoom = storage::fullDiskRefusals,
-                           .roundTrips = pool.roundTrips});
+                           .roundTrips = pool.roundTrips,
+                           .statements = pool.statements});
 }
 
 Application::Application(config::ServerConfig config)

@@ -85,7 +85,7 @@ void known_values::addUnchangedKeys(Transaction &tx, const QUuid &requestId,
     static const QString insertKeys =
         u"INSERT INTO unchanged_keys (request_id, key_names) VALUES (?, ?::jsonb)"_s;
 
-    tx.execute(insertKeys, {requestId, jsonText(keys)});
+    tx.send(insertKeys, {requestId, jsonText(keys)});
 }
 
 ExposedUsers known_values::findExposedUsers(Transaction &tx, const ExposedUserFilter &filter)

@@ -1,10 +1,12 @@
 #include "server/platform/database/connection.h"
 
 #include "server/platform/database/conninfo.h"
+#include "server/platform/database/full_disk.h"
 #include "server/platform/memory/batch_size.h"
 #include "server/platform/memory/call_memory.h"
 
 #include <algorithm>
+#include <atomic>
 #include <libpq-fe.h>
 #include <mutex>
 #include <stdexcept>
@@ -12,11 +14,14 @@
 #include <utility>
 
 #include <QLoggingCategory>
+#include <QRandomGenerator>
 #include <QRegularExpression>
 #include <QScopeGuard>
 #include <QScopedValueRollback>
 #include <QSqlDriver>
 #include <QSqlError>
+#include <QSqlField>
+#include <QSqlQuery>
 #include <QSqlResult>
 
 namespace sb::storage {
@@ -147,6 +152,40 @@ std::vector<const SqlValue *> inOrder(const QStringList &parameters,
     return ordered;
 }
 
+/// Returns the arguments for EXECUTE. The driver escapes each value, exactly as it does for
+/// QSqlQuery::bindValue(), which can only run one statement per round trip.
+QString argumentsOf(const QSqlDriver &driver, std::span<const SqlValue *const> values)
+{
+    QString arguments;
+    QSqlField field;
+    for (const SqlValue *value : values) {
+        const QVariant &bound = value->variant();
+        // U+0000 would truncate the statement.
+        if (bound.typeId() == QMetaType::QString && bound.toString().contains(QChar::Null))
+            throw StorageError(u"22021"_s, u"U+0000 in a bound text"_s);
+        field.setMetaType(bound.metaType());
+        field.setValue(bound);
+        arguments += arguments.isEmpty() ? u'(' : u',';
+        arguments += driver.formatValue(field);
+    }
+    if (!arguments.isEmpty())
+        arguments += u')';
+    return arguments;
+}
+
+/// Returns a name that no other connection or server uses. If a pooler shares sessions, a statement
+/// then fails, instead of running another client's statement of the same name.
+QString newStatementName()
+{
+    static std::atomic<quint64> next = QRandomGenerator::system()->generate64();
+    return u"sb_"_s + QString::number(next++, 16);
+}
+
+StorageError connectionLost()
+{
+    return {QString(), u"the connection was lost"_s};
+}
+
 } // namespace
 
 Connection::Connection(const DatabaseOptions &options, QString name,
@@ -195,9 +234,9 @@ void Connection::drop()
 {
     m_database = QSqlDatabase();
     removeDatabase(m_name);
-    // Clear these after removing the driver. Otherwise, each query would ask PostgreSQL to
-    // deallocate its statement.
     m_prepared.clear();
+    m_isBeginQueued = false;
+    discardQueue();
 }
 
 QByteArray Connection::passwordVerifier(const QString &role,
@@ -237,7 +276,7 @@ void Connection::ensureOpen()
     // Reconnecting would call the watch from within itself.
     if (m_isWithWatch) {
         if (isLost())
-            throw StorageError(QString(), u"the connection was lost"_s);
+            throw connectionLost();
         return;
     }
     const auto age = std::chrono::steady_clock::now() - m_openedAt;
@@ -256,6 +295,9 @@ void Connection::ensureOpen()
 void Connection::showToWatch()
 {
     const QScopedValueRollback isWithWatch(m_isWithWatch, true);
+    // The first statement of an enclosing transaction may have caused the reconnect. The watch's
+    // transactions aren't part of it.
+    const QScopedValueRollback<EnclosingTransaction *> enclosing(m_enclosing, nullptr);
     try {
         m_watch->opened();
     } catch (...) {
@@ -296,6 +338,8 @@ StorageError Connection::errorOf(const QSqlError &error)
 {
     const QString state = error.nativeErrorCode();
     m_isReadOnly = m_isReadOnly || state == "25006"_L1;
+    if (state == "53100"_L1)
+        ++fullDiskRefusals;
     // Keep only the first line, because the others may quote values. Strip the `ERROR:  ` prefix,
     // which is in the server's language.
     const QString line = error.databaseText().section(u'\n', 0, 0);
@@ -306,11 +350,12 @@ StorageError Connection::errorOf(const QSqlError &error)
         return {state, text + u". "_s + sharedSessionFault};
     if (!text.isEmpty())
         return {state, text};
-    return {state, line.isEmpty() ? u"the connection was lost"_s : line};
+    return {state, line.isEmpty() ? connectionLost().text() : line};
 }
 
 void Connection::run(const QString &statements)
 {
+    flush();
     ++m_counters->roundTrips;
     QSqlQuery query(m_database);
     bool isRun = query.exec(statements);
@@ -321,36 +366,129 @@ void Connection::run(const QString &statements)
         throw errorOf(query.lastError());
 }
 
-Connection::Prepared &Connection::prepared(const QString &sql)
+Connection::Prepared &Connection::entryFor(const QString &sql)
 {
-    const auto known = m_prepared.find(sql);
-    if (known != m_prepared.end())
+    if (const auto known = m_prepared.find(sql); known != m_prepared.end())
         return known->second;
-    // Preparing happens only once per connection, so don't count it as a round trip of the call
-    // that triggers it.
-    Prepared statement{.query = QSqlQuery(m_database)};
-    // Makes the driver use libpq's single-row mode. See rowsOf().
-    statement.query.setForwardOnly(true);
-    if (!statement.query.prepare(numbered(sql, statement.parameters)))
-        throw errorOf(statement.query.lastError());
-    return m_prepared.emplace(sql, std::move(statement)).first->second;
+    Prepared entry;
+    (void)numbered(sql, entry.parameters);
+    return m_prepared.emplace(sql, std::move(entry)).first->second;
+}
+
+/// PREPARE travels alone, because PostgreSQL keeps the whole message as the statement's text.
+void Connection::prepare(const QString &sql, Prepared &entry)
+{
+    const QString name = newStatementName();
+    QStringList parameters;
+    exchange(u"PREPARE "_s + name + u" AS "_s + numbered(sql, parameters), 1);
+    entry.name = name;
+}
+
+void Connection::enqueue(const QString &sql, std::span<const SqlValue> values)
+{
+    if (!m_database.isValid())
+        throw connectionLost();
+    QString arguments =
+        argumentsOf(*m_database.driver(), inOrder(entryFor(sql).parameters, values));
+    m_queuedSize += arguments.size();
+    m_queue.push_back({.sql = sql, .arguments = std::move(arguments)});
+    ++m_counters->statements;
 }
 
 QueryResult Connection::run(const QString &sql, std::span<const SqlValue> values)
 {
-    auto &[query, parameters] = prepared(sql);
-    const std::vector<const SqlValue *> ordered = inOrder(parameters, values);
-    for (int place = 0; const SqlValue *value : ordered) {
-        const QVariant &bound = value->variant();
-        // U+0000 would truncate the statement.
-        if (bound.typeId() == QMetaType::QString && bound.toString().contains(QChar::Null))
-            throw StorageError(u"22021"_s, u"U+0000 in a bound text"_s);
-        query.bindValue(place++, bound);
+    enqueue(sql, values);
+    return flush();
+}
+
+void Connection::send(const QString &statement)
+{
+    m_queue.push_back({.sql = statement});
+}
+
+void Connection::send(const QString &sql, std::span<const SqlValue> values)
+{
+    // Queued values don't count toward a call's memory budget.
+    constexpr qsizetype maxQueuedSize = 64 * 1024;
+    enqueue(sql, values);
+    if (m_queuedSize > maxQueuedSize)
+        flush();
+}
+
+void Connection::discardQueue()
+{
+    m_queue.resize(m_isBeginQueued ? 1 : 0);
+    m_queuedSize = 0;
+}
+
+QueryResult Connection::flush()
+{
+    if (m_queue.empty())
+        return {};
+    const std::vector<Queued> statements = std::exchange(m_queue, {});
+    const bool begins = std::exchange(m_isBeginQueued, false);
+    m_queuedSize = 0;
+    for (bool isRetry = false;; isRetry = true) {
+        m_hasSucceeded = false;
+        try {
+            return runInOrder(statements);
+        } catch (const StorageError &error) {
+            if (!begins || m_hasSucceeded)
+                throw;
+            // BEGIN failed, so any later statement on this connection would commit by itself.
+            const bool wasDisconnected = isDisconnect(error);
+            close();
+            if (isRetry || !wasDisconnected)
+                throw;
+        }
+        // Repeating the statements is safe, because BEGIN never travels with COMMIT.
+        ensureOpen();
     }
+}
+
+/// Preparing happens only once per connection, so the round trips that it adds don't count for the
+/// call that triggers it.
+QueryResult Connection::runInOrder(std::span<const Queued> statements)
+{
     ++m_counters->roundTrips;
-    ++m_counters->statements;
-    const auto finishing = qScopeGuard([&] { finish(query, ordered); });
-    if (!query.exec())
+    QString text;
+    int count = 0;
+    for (const Queued &statement : statements) {
+        Prepared *entry = statement.arguments ? &entryFor(statement.sql) : nullptr;
+        if (entry && entry->name.isEmpty()) {
+            // PREPARE locks the statement's tables, so it must not overtake earlier statements.
+            if (count > 0)
+                exchange(std::exchange(text, {}), std::exchange(count, 0));
+            prepare(statement.sql, *entry);
+        }
+        if (count++ > 0)
+            text += u';';
+        if (entry)
+            text.append("EXECUTE "_L1).append(entry->name).append(*statement.arguments);
+        else
+            text += statement.sql;
+    }
+    return exchange(text, count);
+}
+
+/// Sends `text`, which consists of that many statements, and returns the result of the last one.
+QueryResult Connection::exchange(const QString &text, int statements)
+{
+    if (isLost())
+        throw connectionLost();
+    QSqlQuery query(m_database);
+    // Makes the driver use libpq's single-row mode. See rowsOf().
+    query.setForwardOnly(true);
+    // After an error, the driver stops reading, so libpq wouldn't notice a closed connection.
+    const auto readRest = qScopeGuard([&] {
+        while (PGresult *rest = PQgetResult(handle()))
+            PQclear(rest);
+    });
+    bool isRun = query.exec(text);
+    m_hasSucceeded = m_hasSucceeded || isRun;
+    for (int result = 1; isRun && result < statements; ++result)
+        isRun = query.nextResult();
+    if (!isRun)
         throw errorOf(query.lastError());
     std::vector<Row> rows = rowsOf(query);
     // A statement can still fail after its first rows.
@@ -359,65 +497,62 @@ QueryResult Connection::run(const QString &sql, std::span<const SqlValue> values
     return {.rows = std::move(rows), .changed = query.numRowsAffected()};
 }
 
-/// Discards any unread rows, and releases the result and the bound values. Otherwise, the query
-/// would keep them until it runs again.
-void Connection::finish(QSqlQuery &query, std::span<const SqlValue *const> values)
+/// After a crash, libpq reads the server's last message first and still reports the connection as
+/// good, so we recognize that case by the missing SQLSTATE.
+bool Connection::isDisconnect(const StorageError &error) const
 {
-    (void)query.nextResult();
-    // After an error, the driver stops reading, so libpq wouldn't notice a closed connection.
-    while (PGresult *rest = PQgetResult(handle()))
-        PQclear(rest);
-    for (int place = 0; const SqlValue *value : values) {
-        // Only clear strings and byte arrays, because binding is slow and other values are small.
-        if (const int type = value->variant().typeId();
-            type == QMetaType::QString || type == QMetaType::QByteArray)
-            query.bindValue(place, QVariant());
-        ++place;
-    }
-}
-
-/// Runs `work`, and retries once on a new connection if PostgreSQL has restarted or crashed since
-/// the last use. That is safe, because the failed attempt had no effect. After a crash, libpq reads
-/// the server's last message first and still reports the connection as good, so we recognize that
-/// case by the missing SQLSTATE.
-template <typename Work> auto Connection::onLiveConnection(const Work &work)
-{
-    ensureOpen();
-    try {
-        return work();
-    } catch (const StorageError &error) {
-        if (!isLost() && !error.sqlState().isEmpty())
-            throw;
-    }
-    close();
-    ensureOpen();
-    return work();
+    return isLost() || error.sqlState().isEmpty();
 }
 
 void Connection::begin(const QString &statement)
 {
-    onLiveConnection([&] { run(statement); });
+    flush();
+    ensureOpen();
+    send(statement);
+    m_isBeginQueued = true;
 }
 
 QueryResult Connection::runAlone(const QString &sql, std::span<const SqlValue> values)
 {
-    return onLiveConnection([&] { return run(sql, values); });
+    // If a transaction is open after all, its statements must not be lost in a reconnect.
+    flush();
+    ensureOpen();
+    try {
+        return run(sql, values);
+    } catch (const StorageError &error) {
+        if (!isDisconnect(error))
+            throw;
+    }
+    // PostgreSQL has restarted or crashed since the last use.
+    close();
+    ensureOpen();
+    return run(sql, values);
 }
 
 void Connection::commit(const QUuid &lastAuditEvent)
 {
-    ++m_counters->roundTrips;
-    if (m_database.commit()) {
-        if (m_watch && !lastAuditEvent.isNull())
-            m_watch->committed(lastAuditEvent);
+    if (m_isBeginQueued && m_queue.size() == 1) {
+        rollBack();
         return;
     }
-    const StorageError error = errorOf(m_database.lastError());
-    // If an earlier statement failed, PostgreSQL turns the commit into a rollback without reporting
-    // an error.
-    if (!isLost() && error.sqlState().isEmpty())
+    // If the connection turned out to be lost, we couldn't tell whether the commit had happened.
+    if (m_isBeginQueued)
+        flush();
+    // PostgreSQL would turn the commit into a rollback without reporting an error.
+    if (!isLost() && PQtransactionStatus(handle()) == PQTRANS_INERROR)
         throw StorageError(u"25P02"_s, u"the transaction was aborted"_s);
-    throw error;
+    send(u"COMMIT"_s);
+    flush();
+    if (m_watch && !lastAuditEvent.isNull())
+        m_watch->committed(lastAuditEvent);
+}
+
+void Connection::rollBack()
+{
+    m_isBeginQueued = false;
+    discardQueue();
+    if (!isLost() && PQtransactionStatus(handle()) != PQTRANS_IDLE)
+        run(u"ROLLBACK"_s);
 }
 
 } // namespace sb::storage

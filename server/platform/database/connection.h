@@ -1,4 +1,7 @@
 // One connection to PostgreSQL. QtSql runs its statements. Belongs to one thread.
+//
+// Statements that nobody waits for are queued, and travel in one message with the next one that
+// someone does wait for. PostgreSQL runs them in order, and skips the rest once one fails.
 #pragma once
 
 #include "server/platform/database/database.h"
@@ -6,14 +9,16 @@
 
 #include <chrono>
 #include <memory>
+#include <optional>
 #include <span>
 #include <unordered_map>
+#include <vector>
 
 #include <QByteArray>
 #include <QSqlDatabase>
-#include <QSqlQuery>
 #include <QStringList>
 
+class QSqlError;
 struct pg_conn;
 
 namespace sb::storage {
@@ -37,21 +42,35 @@ public:
     /// Connects, or reconnects if the connection is lost, read-only or older than its lifetime.
     /// Call this outside a transaction. Throws StorageError.
     void ensureOpen();
-    /// Runs constant statements without values. Throws StorageError.
+    /// Runs the queue, and then constant statements without values. Throws StorageError.
     void run(const QString &statements);
-    /// Runs a statement with placeholders. It is prepared on first use. Throws StorageError.
+    /// Runs the queue together with a statement that has placeholders. The statement is prepared on
+    /// first use. Throws StorageError.
     QueryResult run(const QString &sql, std::span<const SqlValue> values);
 
-    // begin() and runAlone() connect if needed, and silently replace a connection that was lost
-    // since its last use. Both throw StorageError.
+    /// Queues exactly one constant statement. Call this inside a transaction.
+    void send(const QString &statement);
+    /// Queues a statement with placeholders, and runs the queue if it has become large. Call this
+    /// inside a transaction. Throws StorageError.
+    void send(const QString &sql, std::span<const SqlValue> values);
+    /// Runs the queue, and returns the result of its last statement. Throws StorageError.
+    QueryResult flush();
+    /// Empties the queue, except for a BEGIN.
+    void discardQueue();
 
-    /// Begins a transaction with `statement`.
+    // begin() and runAlone() connect if needed, and a connection that was lost since its last use
+    // is silently replaced. Both throw StorageError.
+
+    /// Queues `statement`, which begins a transaction.
     void begin(const QString &statement);
     /// Runs a statement that changes nothing, outside a transaction.
     QueryResult runAlone(const QString &sql, std::span<const SqlValue> values);
 
-    /// Ends the transaction. `lastAuditEvent` is null if it wrote none. Throws StorageError.
+    /// Runs the queue and commits. `lastAuditEvent` is null if the transaction wrote none. Throws
+    /// StorageError, after which you must call rollBack().
     void commit(const QUuid &lastAuditEvent);
+    /// Empties the queue, and rolls back the transaction if there is one. Throws StorageError.
+    void rollBack();
 
     [[nodiscard]] bool isLost() const;
     /// Queries the ID of the PostgreSQL process that serves this connection, without using a
@@ -84,18 +103,29 @@ public:
 private:
     struct Prepared
     {
-        QSqlQuery query;
         /// The name of each parameter. Empty for a `?`.
         QStringList parameters = {};
+        /// Empty until PostgreSQL has prepared the statement.
+        QString name = {};
     };
 
-    template <typename Work> auto onLiveConnection(const Work &work);
+    struct Queued
+    {
+        QString sql = {};
+        /// The escaped values. Absent for a constant statement, which isn't prepared.
+        std::optional<QString> arguments = {};
+    };
+
     void open();
     void showToWatch();
     void drop();
     [[nodiscard]] pg_conn *handle() const;
-    [[nodiscard]] Prepared &prepared(const QString &sql);
-    void finish(QSqlQuery &query, std::span<const SqlValue *const> values);
+    [[nodiscard]] Prepared &entryFor(const QString &sql);
+    void prepare(const QString &sql, Prepared &entry);
+    void enqueue(const QString &sql, std::span<const SqlValue> values);
+    QueryResult runInOrder(std::span<const Queued> statements);
+    QueryResult exchange(const QString &text, int statements);
+    [[nodiscard]] bool isDisconnect(const StorageError &error) const;
     [[nodiscard]] StorageError errorOf(const QSqlError &error);
 
     const DatabaseOptions &m_options;
@@ -106,6 +136,13 @@ private:
     QSqlDatabase m_database;
     /// Prepared statements, keyed by their SQL.
     std::unordered_map<QString, Prepared> m_prepared;
+    std::vector<Queued> m_queue;
+    /// The number of characters in the queued values.
+    qsizetype m_queuedSize = 0;
+    /// True while the queue starts with BEGIN.
+    bool m_isBeginQueued = false;
+    /// True once a statement of the current flush() has succeeded.
+    bool m_hasSucceeded = false;
     EnclosingTransaction *m_enclosing = nullptr;
     /// True if the server rejected a write. This triggers a reconnect, which may reach the primary
     /// or find the server writable again.

@@ -49,7 +49,7 @@ void RowInserts::run(Transaction &tx, std::span<const SqlValue> values) const
 {
     while (!values.empty()) {
         const std::size_t rows = rowsTogether(values);
-        tx.execute(m_statements.at(rows - 1), values.first(rows * m_columns));
+        tx.send(m_statements.at(rows - 1), values.first(rows * m_columns));
         values = values.subspan(rows * m_columns);
     }
 }

@@ -17,7 +17,7 @@ public:
     /// `into` is the SQL before the rows, and `row` is one parenthesized row of placeholders.
     RowInserts(const QString &into, const QString &row);
 
-    /// `values` has the values of all rows, one row after the other.
+    /// `values` has the values of all rows, one row after the other. See Transaction::send().
     void run(Transaction &tx, std::span<const SqlValue> values) const;
     /// Like `run`, but combines `statement` with the insert of the first rows into a single SQL
     /// statement, and returns the result of `statement`. `statement` can't see the new rows, but

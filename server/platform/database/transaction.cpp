@@ -2,11 +2,11 @@
 
 #include "server/platform/common/caller.h"
 #include "server/platform/database/connection.h"
-#include "server/platform/database/full_disk.h"
 
 #include <stdexcept>
 
 #include <QLoggingCategory>
+#include <QScopeGuard>
 
 namespace sb::storage {
 
@@ -15,6 +15,23 @@ using namespace Qt::StringLiterals;
 namespace {
 
 Q_LOGGING_CATEGORY(storageLog, "sb.storage")
+
+/// After a failed rollback, the connection's state is unknown, so this closes it.
+template <typename Undo> void undoOrClose(Connection &connection, const Undo &undo)
+{
+    try {
+        undo();
+    } catch (const StorageError &error) {
+        qCWarning(storageLog, "rollback failed: %s", error.what());
+        connection.close();
+    }
+}
+
+void requireOpen(bool isOpen)
+{
+    if (!isOpen)
+        throw std::logic_error("a statement after the end of its transaction");
+}
 
 } // namespace
 
@@ -41,18 +58,11 @@ Transaction::~Transaction()
         --m_connection.counters().busy;
     const bool leavesNothing =
         m_access == Access::OneSelect || (m_isJoined && m_access == Access::ReadOnly);
-    if (!m_isOpen || leavesNothing || m_connection.isLost())
+    if (!m_isOpen || leavesNothing)
         return;
-    try {
-        if (m_isJoined)
-            m_connection.enclosing()->undoPart();
-        else
-            m_connection.run(u"ROLLBACK"_s);
-    } catch (const StorageError &error) {
-        // After a failed rollback, the connection's state is unknown, so close it.
-        qCWarning(storageLog, "rollback failed: %s", error.what());
-        m_connection.close();
-    }
+    undoOrClose(m_connection, [&] {
+        m_isJoined ? m_connection.enclosing()->undoPart() : m_connection.rollBack();
+    });
 }
 
 const domain::CallContext &Transaction::call() const
@@ -63,16 +73,9 @@ const domain::CallContext &Transaction::call() const
 
 QueryResult Transaction::run(const QString &sql, std::span<const SqlValue> values)
 {
-    if (!m_isOpen)
-        throw std::logic_error("a statement after the end of its transaction");
-    try {
-        return m_access == Access::OneSelect && !m_isJoined ? m_connection.runAlone(sql, values)
-                                                            : m_connection.run(sql, values);
-    } catch (const StorageError &error) {
-        if (error.sqlState() == "53100"_L1)
-            ++fullDiskRefusals;
-        throw;
-    }
+    requireOpen(m_isOpen);
+    return m_access == Access::OneSelect && !m_isJoined ? m_connection.runAlone(sql, values)
+                                                        : m_connection.run(sql, values);
 }
 
 std::vector<Row> Transaction::query(const QString &sql, std::initializer_list<SqlValue> values)
@@ -108,27 +111,37 @@ void Transaction::send(const QString &sql, std::initializer_list<SqlValue> value
 
 void Transaction::send(const QString &sql, std::span<const SqlValue> values)
 {
-    run(sql, values);
+    requireOpen(m_isOpen);
+    if (m_access == Access::OneSelect)
+        throw std::logic_error("a queued statement without a transaction");
+    m_connection.send(sql, values);
 }
 
 void Transaction::planForTheseValues()
 {
-    m_connection.run(u"SET LOCAL plan_cache_mode = force_custom_plan"_s);
+    m_connection.send(u"SET LOCAL plan_cache_mode = force_custom_plan"_s);
 }
 
 void Transaction::planOnce()
 {
-    m_connection.run(u"SET LOCAL plan_cache_mode = force_generic_plan"_s);
+    m_connection.send(u"SET LOCAL plan_cache_mode = force_generic_plan"_s);
 }
 
 void Transaction::commit()
 {
     if (!std::exchange(m_isOpen, false))
         return;
+    // A queued statement may fail, which leaves the transaction open.
+    auto undo = qScopeGuard([&] {
+        undoOrClose(m_connection, [&] {
+            m_isJoined ? m_connection.enclosing()->undoPart() : m_connection.rollBack();
+        });
+    });
     if (!m_isJoined && m_access != Access::OneSelect)
         m_connection.commit(m_lastAuditEvent);
     else if (m_isJoined && m_access == Access::ReadWrite)
         m_connection.enclosing()->keepPart(m_lastAuditEvent);
+    undo.dismiss();
 }
 
 EnclosingTransaction::EnclosingTransaction(Connection &connection, FailedPart failedPart)
@@ -144,25 +157,33 @@ EnclosingTransaction::~EnclosingTransaction()
     m_connection.setEnclosing(nullptr);
 }
 
+/// A part with a savepoint runs the queue at both ends, so that it only fails or is undone because
+/// of its own statements.
 void EnclosingTransaction::beginPart()
 {
-    if (m_failedPart == FailedPart::UndoesItself)
-        m_connection.run(u"SAVEPOINT sb_part"_s);
+    if (m_failedPart == FailedPart::UndoesItself) {
+        m_connection.send(u"SAVEPOINT sb_part"_s);
+        m_connection.flush();
+    }
 }
 
 void EnclosingTransaction::keepPart(const QUuid &lastAuditEvent)
 {
+    if (m_failedPart == FailedPart::UndoesItself) {
+        m_connection.send(u"RELEASE SAVEPOINT sb_part"_s);
+        m_connection.flush();
+    }
     if (!lastAuditEvent.isNull())
         m_transaction.noteAuditEvent(lastAuditEvent);
-    if (m_failedPart == FailedPart::UndoesItself)
-        m_connection.run(u"RELEASE SAVEPOINT sb_part"_s);
 }
 
 void EnclosingTransaction::undoPart()
 {
     m_isUndone = m_failedPart == FailedPart::UndoesAll;
+    m_connection.discardQueue();
     // AND CHAIN begins a new transaction, so that later statements aren't autocommitted.
-    m_connection.run(m_isUndone ? u"ROLLBACK AND CHAIN"_s : u"ROLLBACK TO SAVEPOINT sb_part"_s);
+    if (!m_connection.isLost())
+        m_connection.run(m_isUndone ? u"ROLLBACK AND CHAIN"_s : u"ROLLBACK TO SAVEPOINT sb_part"_s);
 }
 
 void EnclosingTransaction::commit()

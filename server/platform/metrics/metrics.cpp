@@ -151,6 +151,8 @@ struct Metrics::Series
                 "Statements that the database rejected because its disk was full.");
     prometheus::Counter &roundTrips =
         counter("sb_database_round_trips_total", "Round trips to the database.");
+    prometheus::Counter &statements =
+        counter("sb_database_statements_total", "Statements sent to the database.");
     prometheus::Counter &droppedLogLines = counter(
         "sb_log_lines_dropped_total", "Log lines that could not be written to standard error.");
     std::mutex scrape;
@@ -300,6 +302,7 @@ QByteArray Metrics::text(const EdgeStats &edge, const PoolStats &pool)
     raiseTo(series.notConnected, static_cast<double>(pool.failed));
     raiseTo(series.outOfRoom, static_cast<double>(pool.outOfRoom));
     raiseTo(series.roundTrips, static_cast<double>(pool.roundTrips));
+    raiseTo(series.statements, static_cast<double>(pool.statements));
     raiseTo(series.droppedLogLines, static_cast<double>(process::droppedLogLines()));
     raiseTo(series.failedHandshakes, static_cast<double>(edge.failedHandshakes));
     series.handshakes.Set(static_cast<double>(edge.handshakes));

@@ -40,6 +40,7 @@ struct PoolStats
     quint64 failed = 0;
     quint64 outOfRoom = 0;
     quint64 roundTrips = 0;
+    quint64 statements = 0;
 };
 
 /// Counts by status, or by type and status.

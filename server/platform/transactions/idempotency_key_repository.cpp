@@ -39,7 +39,7 @@ void idempotency_keys::keep(Transaction &tx, const IdempotencyKey &key,
             resource_id = excluded.resource_id, entity_tag = excluded.entity_tag,
             expires_at = excluded.expires_at)"_s;
 
-    tx.execute(keepResponse,
+    tx.send(keepResponse,
                {key.identity, key.method, key.path, key.key, response.fingerprint, response.status,
                 response.body, response.resourceId, response.entityTag, seconds});
 }

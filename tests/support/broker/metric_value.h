@@ -24,6 +24,11 @@ namespace sb::test {
     return metricValue(fixture, QStringLiteral("sb_database_round_trips_total"));
 }
 
+[[nodiscard]] inline int statementsOf(BrokerFixture &fixture)
+{
+    return metricValue(fixture, QStringLiteral("sb_database_statements_total"));
+}
+
 /// Waits until exactly so many claims and streams wait. Those that run do not count.
 [[nodiscard]] inline bool awaitWaitingCalls(BrokerFixture &fixture, int count)
 {

@@ -3,6 +3,8 @@
 #include "server/platform/database/row_inserts.h"
 #include "tests/support/services/postgres_fixture.h"
 
+#include <functional>
+#include <future>
 #include <limits>
 #include <stdexcept>
 
@@ -32,6 +34,18 @@ namespace {
 
 const QString insertProject = u"INSERT INTO projects (name) VALUES (?)"_s;
 const QString countProjects = u"SELECT count(*) AS n FROM projects"_s;
+const QString divide = u"SELECT 1 / ?::integer AS n"_s;
+
+/// Returns the SQLSTATE with which `work` fails.
+QString failureOf(const std::function<void()> &work)
+{
+    try {
+        work();
+    } catch (const StorageError &error) {
+        return error.sqlState();
+    }
+    return u"no failure"_s;
+}
 
 } // namespace
 
@@ -57,6 +71,21 @@ private Q_SLOTS:
     void writeTransactionSeesLaterCommitsRegardlessOfDefaultIsolation();
     void noticesGoToTheLog();
     void preparedStatementsDoNotPileUp();
+    void beginAndSentStatementsShareRoundTrips();
+    void sentValuesAreData_data() { textParametersRoundTrip_data(); }
+    void sentValuesAreData();
+    void largeQueueRunsEarly();
+    void sentStatementFailsTheNextCall_data();
+    void sentStatementFailsTheNextCall();
+    void rollbackDiscardsSentStatements();
+    void sentStatementFailsOnlyItsOwnPart();
+    void failedPartDiscardsSentStatementsOfAllParts();
+    void statementAfterSentLockSeesWhatTheHolderCommitted();
+    void eachSentStatementHasItsOwnTimeout();
+    void connectionLostBeforeTransactionIsReplaced_data();
+    void connectionLostBeforeTransactionIsReplaced();
+    void connectionLostWithinTransactionFailsIt();
+    void watchOfNewConnectionIsNotEnclosed();
 
 private:
     storage::Connection &connection() { return m_db.database.connection(); }
@@ -65,6 +94,23 @@ private:
     {
         Transaction tx(connection(), Access::ReadOnly);
         return static_cast<int>(tx.queryRow(countProjects).value().integer("n"_L1));
+    }
+
+    int projectsCalled(const QString &name)
+    {
+        const storage::Database other({.url = m_db.url});
+        Transaction tx(other.connection(), Access::OneSelect);
+        return static_cast<int>(tx.query(u"SELECT FROM projects WHERE name = ?"_s, {name}).size());
+    }
+
+    /// Ends the process that serves `victim`, and waits until it's gone.
+    void terminate(const storage::Connection &victim)
+    {
+        const storage::Database other({.url = m_db.url});
+        Transaction tx(other.connection(), Access::OneSelect);
+        QVERIFY(tx.queryRow(u"SELECT pg_terminate_backend(?, ?) AS is_gone"_s,
+                            {victim.announcedBackend(), test::deadlineMs})
+                    ->flag("is_gone"_L1));
     }
 
     test::TestDatabase m_db;
@@ -326,6 +372,261 @@ void TestTransaction::preparedStatementsDoNotPileUp()
     }
     Transaction next(connection(), Access::ReadOnly);
     QCOMPARE(prepared(next), 1);
+}
+
+void TestTransaction::beginAndSentStatementsShareRoundTrips()
+{
+    const storage::Database database({.url = m_db.url});
+    database.connection().ensureOpen();
+    const auto tripsOf = [&](const std::function<void(Transaction &)> &work) {
+        const quint64 before = database.figures().roundTrips;
+        Transaction tx(database.connection());
+        work(tx);
+        tx.commit();
+        return static_cast<int>(database.figures().roundTrips - before);
+    };
+    QCOMPARE(tripsOf([](Transaction &) {}), 0);
+    // The first round prepares the statements.
+    for (const QString &round : {u"first"_s, u"second"_s}) {
+        const int before = projects();
+        const auto work = [&](Transaction &tx) {
+            tx.send(insertProject, {round + u" before"_s});
+            tx.send(u"SELECT generate_series(1, 3)"_s);
+            QCOMPARE(tx.queryRow(countProjects).value().integer("n"_L1), before + 1);
+            tx.send(insertProject, {round + u" after"_s});
+        };
+        QCOMPARE(tripsOf(work), 2);
+        QCOMPARE(projects(), before + 2);
+    }
+}
+
+void TestTransaction::sentValuesAreData()
+{
+    QFETCH(QString, text);
+    Transaction tx(connection());
+    tx.send(u"SELECT set_config('test.text', ?, true), set_config('test.hex', encode(?, 'hex'), true)"_s,
+            {text, text.toUtf8()});
+    const auto row = tx.queryRow(
+        u"SELECT current_setting('test.text') AS text, decode(current_setting('test.hex'), 'hex') AS bytes"_s);
+    QCOMPARE(row->text("text"_L1), text);
+    QCOMPARE(row->bytes("bytes"_L1), text.toUtf8());
+}
+
+void TestTransaction::largeQueueRunsEarly()
+{
+    Transaction tx(connection());
+    const quint64 before = m_db.database.figures().roundTrips;
+    for (int count = 0; count < 10; ++count)
+        tx.send(u"SELECT length(?::text)"_s, {QString(40'000, u'x')});
+    QCOMPARE(m_db.database.figures().roundTrips - before, 5U);
+}
+
+void TestTransaction::sentStatementFailsTheNextCall_data()
+{
+    QTest::addColumn<bool>("hasBegun");
+    QTest::addColumn<bool>("isNextCommit");
+    QTest::newRow("with BEGIN, before a query") << false << false;
+    QTest::newRow("with BEGIN, before the commit") << false << true;
+    QTest::newRow("later, before a query") << true << false;
+    QTest::newRow("later, before the commit") << true << true;
+}
+
+void TestTransaction::sentStatementFailsTheNextCall()
+{
+    QFETCH(bool, hasBegun);
+    QFETCH(bool, isNextCommit);
+    {
+        Transaction tx(connection());
+        if (hasBegun)
+            QVERIFY(tx.queryRow(countProjects));
+        for (const QString &name : {u"twice"_s, u"twice"_s, u"behind"_s})
+            tx.send(insertProject, {name});
+        if (!isNextCommit)
+            QCOMPARE(failureOf([&] { tx.query(countProjects); }), u"23505"_s);
+        QCOMPARE(failureOf([&] { tx.commit(); }), isNextCommit ? u"23505"_s : u"25P02"_s);
+    }
+    Transaction next(connection());
+    QVERIFY(next.queryRow(divide, {1}));
+    next.commit();
+    QCOMPARE(projectsCalled(u"twice"_s) + projectsCalled(u"behind"_s), 0);
+}
+
+void TestTransaction::rollbackDiscardsSentStatements()
+{
+    for (const bool hasBegun : {false, true}) {
+        {
+            Transaction tx(connection());
+            if (hasBegun)
+                QCOMPARE(tx.execute(insertProject, {u"rolled back"_s}), 1);
+            tx.send(insertProject, {u"discarded"_s});
+        }
+        Transaction next(connection());
+        QVERIFY(next.queryRow(countProjects));
+        next.commit();
+        QCOMPARE(projectsCalled(u"rolled back"_s) + projectsCalled(u"discarded"_s), 0);
+    }
+}
+
+void TestTransaction::sentStatementFailsOnlyItsOwnPart()
+{
+    EnclosingTransaction whole(connection());
+    const auto insert = [&](const QStringList &names) {
+        Transaction part(connection());
+        for (const QString &name : names)
+            part.send(insertProject, {name});
+        part.commit();
+    };
+    whole.transaction().send(insertProject, {u"of the whole"_s});
+    {
+        Transaction undone(connection());
+        undone.send(insertProject, {u"of an undone part"_s});
+    }
+    insert({u"part 1"_s});
+    QCOMPARE(failureOf([&] { insert({u"part 2"_s, u"part 1"_s}); }), u"23505"_s);
+    insert({u"part 3"_s});
+    whole.commit();
+    for (const QString &name : {u"of the whole"_s, u"part 1"_s, u"part 3"_s})
+        QCOMPARE(projectsCalled(name), 1);
+    QCOMPARE(projectsCalled(u"of an undone part"_s) + projectsCalled(u"part 2"_s), 0);
+}
+
+void TestTransaction::failedPartDiscardsSentStatementsOfAllParts()
+{
+    {
+        EnclosingTransaction whole(connection(), storage::FailedPart::UndoesAll);
+        for (const bool commits : {true, false, true}) {
+            Transaction part(connection());
+            part.send(insertProject, {u"all or none"_s});
+            if (commits)
+                part.commit();
+        }
+        // Only the last part's row is left, and it can't be committed.
+        QCOMPARE(whole.transaction().execute(u"UPDATE projects SET name = name WHERE name = ?"_s,
+                                             {u"all or none"_s}),
+                 1);
+        QVERIFY_THROWS_EXCEPTION(std::logic_error, whole.commit());
+    }
+    QCOMPARE(projectsCalled(u"all or none"_s), 0);
+}
+
+void TestTransaction::statementAfterSentLockSeesWhatTheHolderCommitted()
+{
+    const QString lock = u"SELECT pg_advisory_xact_lock(?)"_s;
+    const int before = projects();
+    Transaction holder(connection());
+    holder.execute(lock, {2});
+    holder.execute(insertProject, {u"by the holder"_s});
+    auto counted = std::async(std::launch::async, [&] {
+        const storage::Database other({.url = m_db.url});
+        const auto countWithLock = [&](int key) {
+            Transaction tx(other.connection());
+            tx.send(lock, {key});
+            return tx.queryRow(countProjects).value().integer("n"_L1);
+        };
+        // Statements only travel together once they are prepared.
+        (void)countWithLock(3);
+        return countWithLock(2);
+    });
+    const bool waits = test::waitUntil([&] {
+        return holder
+            .queryRow(u"SELECT FROM pg_locks WHERE NOT granted AND database = "
+                      u"(SELECT oid FROM pg_database WHERE datname = current_database())"_s)
+            .has_value();
+    });
+    holder.commit();
+    QVERIFY(waits);
+    QCOMPARE(counted.get(), before + 1);
+}
+
+void TestTransaction::eachSentStatementHasItsOwnTimeout()
+{
+    const QString sleep = u"SELECT pg_sleep(?)"_s;
+    const storage::Database impatient(
+        {.url = m_db.url, .statementTimeout = std::chrono::seconds(2)});
+    Transaction tx(impatient.connection());
+    for (int count = 0; count < 25; ++count)
+        tx.send(sleep, {0.1});
+    QVERIFY(tx.queryRow(sleep, {0}));
+    tx.send(sleep, {600});
+    QCOMPARE(failureOf([&] { tx.commit(); }), u"57014"_s);
+}
+
+void TestTransaction::connectionLostBeforeTransactionIsReplaced_data()
+{
+    QTest::addColumn<bool>("onlySends");
+    QTest::newRow("the first statement is waited for") << false;
+    QTest::newRow("only the commit is waited for") << true;
+}
+
+void TestTransaction::connectionLostBeforeTransactionIsReplaced()
+{
+    QFETCH(bool, onlySends);
+    const QString name = QString::fromLatin1(QTest::currentDataTag());
+    {
+        Transaction preparing(connection());
+        preparing.execute(insertProject, {name});
+    }
+    terminate(connection());
+    Transaction tx(connection());
+    tx.send(insertProject, {name});
+    if (!onlySends)
+        QVERIFY(tx.queryRow(countProjects));
+    QCOMPARE(projectsCalled(name), 0);
+    tx.commit();
+    QCOMPARE(projectsCalled(name), 1);
+}
+
+void TestTransaction::connectionLostWithinTransactionFailsIt()
+{
+    const int before = projects();
+    {
+        Transaction tx(connection());
+        tx.execute(insertProject, {u"before the loss"_s});
+        terminate(connection());
+        tx.send(insertProject, {u"after the loss"_s});
+        QVERIFY_THROWS_EXCEPTION(StorageError, tx.query(countProjects));
+        tx.send(insertProject, {u"after the error"_s});
+        QVERIFY_THROWS_EXCEPTION(StorageError, tx.commit());
+    }
+    {
+        // A statement that was running isn't repeated, because someone may have meant to stop it.
+        Transaction tx(connection());
+        const quint64 opened = m_db.database.figures().opened;
+        QVERIFY_THROWS_EXCEPTION(
+            StorageError, tx.query(u"SELECT pg_terminate_backend(pg_backend_pid()), pg_sleep(600)"_s));
+        QCOMPARE(m_db.database.figures().opened, opened);
+    }
+    QCOMPARE(projects(), before);
+}
+
+void TestTransaction::watchOfNewConnectionIsNotEnclosed()
+{
+    struct Watch : storage::ConnectionWatch
+    {
+        void opened() override
+        {
+            Transaction tx(database->connection());
+            tx.send(insertProject, {u"opening %1"_s.arg(++count)});
+            tx.commit();
+        }
+
+        void committed(const QUuid & /*auditEventId*/) override {}
+
+        const storage::Database *database = nullptr;
+        int count = 0;
+    } watch;
+
+    const storage::Database watched({.url = m_db.url}, &watch);
+    watch.database = &watched;
+    watched.connection().ensureOpen();
+    terminate(watched.connection());
+    {
+        EnclosingTransaction whole(watched.connection(), storage::FailedPart::UndoesAll);
+        QCOMPARE(whole.transaction().execute(insertProject, {u"enclosed"_s}), 1);
+        QVERIFY(watched.isEnclosed());
+    }
+    QCOMPARE(projectsCalled(u"opening 2"_s), 1);
+    QCOMPARE(projectsCalled(u"enclosed"_s), 0);
 }
 
 QTEST_GUILESS_MAIN(TestTransaction)
