@@ -77,7 +77,7 @@ std::optional<storage::Inspection> findAllowedInspection(Transaction &tx, const 
                                                          std::chrono::milliseconds recent)
 {
     auto found = storage::discovery_jobs::findInspection(tx, secretId, recent);
-    if (found &&
+    if (found && found->mayBeLocked &&
         domain::lockingAgentOf(storage::locks::listAt(tx, found->storeId, found->location)))
         return std::nullopt;
     return found;

@@ -44,6 +44,8 @@ struct Inspection
     QUuid agentId = {};
     /// The version whose keys are known. Empty if there is none.
     QString knownVersion = {};
+    /// False if no agent has a lock file.
+    bool mayBeLocked = true;
 };
 
 namespace discovery_jobs {

@@ -40,8 +40,8 @@ void idempotency_keys::keep(Transaction &tx, const IdempotencyKey &key,
             expires_at = excluded.expires_at)"_s;
 
     tx.send(keepResponse,
-               {key.identity, key.method, key.path, key.key, response.fingerprint, response.status,
-                response.body, response.resourceId, response.entityTag, seconds});
+            {key.identity, key.method, key.path, key.key, response.fingerprint, response.status,
+             response.body, response.resourceId, response.entityTag, seconds});
 }
 
 } // namespace sb::storage

@@ -307,10 +307,16 @@ Result<AccessRequest> DecisionService::applyTo(const domain::CallContext &call,
     SeenByApprover seen;
     if (!input.seen.isEmpty() && std::ranges::any_of(request.warnings, domain::isAboutOverwrite))
         seen.warnings = request.warnings;
+    // `load` ran under the lock, and clears `mayDecide` if the rule is outdated. For a refusal, the
+    // vote checks everything again and returns the specific error.
+    const auto precheck = request.mayDecide && !request.waitsForSet.value_or(false)
+                              ? VotePrecheck::LockedWithCurrentRule
+                              : VotePrecheck::None;
     switch (DecisionAction(input.action)) {
     case DecisionAction::Approve:
         return m_votes.approve(call, request.id, input.text, seen, input.signature,
-                               input.deletesSecret.value_or(false), ResponseDetail::Minimal);
+                               input.deletesSecret.value_or(false), ResponseDetail::Minimal,
+                               precheck);
     case DecisionAction::Reject:
         return m_votes.reject(call, request.id, input.text);
     case DecisionAction::Withdraw:

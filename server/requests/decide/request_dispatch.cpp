@@ -48,6 +48,7 @@ std::vector<AuditEvent> releaseSetOf(storage::Transaction &tx, const domain::Acc
     if (ids.empty())
         return {};
     const auto members = storage::requests::findMany(tx, {ids.begin(), ids.end()});
+    const auto inputs = storage::requests::readJobValuesOfSet(tx, *request.setId);
     auto changed = storage::newer_values::findInSet(tx, *request.setId);
     std::vector<AuditEvent> events;
     for (const QUuid &id : ids) {
@@ -63,8 +64,7 @@ std::vector<AuditEvent> releaseSetOf(storage::Transaction &tx, const domain::Acc
         const domain::AccessRequest member = members.value(id);
         // This can't fail for a member that was just released. If it did, the exception would roll
         // back the whole set.
-        events.push_back(
-            approveAndEnqueue(tx, member, storage::requests::readJobInputs(tx, id)).value());
+        events.push_back(approveAndEnqueue(tx, member, inputs.at(id)).value());
         if (const auto since = changed.find(id);
             since != changed.end() &&
             domain::wasShown(member, since->values, seenWarnings, id == request.id))

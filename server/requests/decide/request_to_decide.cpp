@@ -12,13 +12,15 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// SQL columns for a row `r` of access_requests.
-QString jobInputColumns()
-{
-    return newer_values::column(u"sb_same_secrets(r.secret_id)"_s) + uR"(,
+/// SQL column for a row `r` of access_requests.
+const QString jobValuesColumn = uR"(
     to_jsonb(ARRAY(
         SELECT jsonb_build_object('wrap_id', w.id, 'key_name', w.key_name) FROM secret_wraps w
         WHERE w.request_id = r.id AND w.superseded_at IS NULL ORDER BY w.created_at, w.id)) AS job_values)"_s;
+
+QString jobInputColumns()
+{
+    return newer_values::column(u"sb_same_secrets(r.secret_id)"_s) + u',' + jobValuesColumn;
 }
 
 domain::JobInputs jobInputsFrom(const Row &row)
@@ -30,8 +32,7 @@ domain::JobInputs jobInputsFrom(const Row &row)
 
 } // namespace
 
-std::optional<LockedRequest> requests::lockToDecide(Transaction &tx, const QUuid &id,
-                                                    const QUuid &voterId)
+LockedRequest requests::readToDecide(Transaction &tx, const QUuid &id, const QUuid &voterId)
 {
     // Approving a signed order also requires a signature. `eligible` ignores that, so that the
     // signature check can report the specific problem.
@@ -47,10 +48,6 @@ std::optional<LockedRequest> requests::lockToDecide(Transaction &tx, const QUuid
             sb_store_names(r.store_id) AS store_names
         FROM access_requests r WHERE r.id = ?)"_s;
 
-    // Lock and read in separate statements, because a statement that waits for the lock doesn't see
-    // votes that commit while it waits.
-    if (!lock(tx, id))
-        return std::nullopt;
     const Row row = tx.queryRow(readRequest, {voterId, id}).value();
     auto request = objectFrom<domain::AccessRequest>(row);
     request.snapshot = objectFrom<domain::Snapshot>(row);
@@ -73,6 +70,17 @@ domain::JobInputs requests::readJobInputs(Transaction &tx, const QUuid &id)
         u"SELECT "_s + jobInputColumns() + u" FROM access_requests r WHERE r.id = ?"_s;
 
     return jobInputsFrom(tx.queryRow(readInputs, {id}).value());
+}
+
+std::map<QUuid, domain::JobInputs> requests::readJobValuesOfSet(Transaction &tx, const QUuid &setId)
+{
+    static const QString readValues =
+        u"SELECT r.id,"_s + jobValuesColumn + u" FROM access_requests r WHERE r.set_id = ?"_s;
+
+    std::map<QUuid, domain::JobInputs> inputs;
+    for (const auto rows = tx.query(readValues, {setId}); const Row &row : rows)
+        readColumn(row, "job_values"_L1, inputs[row.uuid("id"_L1)].wraps);
+    return inputs;
 }
 
 } // namespace sb::storage

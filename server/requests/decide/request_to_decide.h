@@ -5,7 +5,7 @@
 #include "server/requests/access_request.h"
 #include "server/requests/decide/request_job.h"
 
-#include <optional>
+#include <map>
 
 #include <QUuid>
 
@@ -26,11 +26,13 @@ struct LockedRequest
 
 namespace requests {
 
-/// Locks the request and returns it, including any changes made by the previous lock holder.
-[[nodiscard]] std::optional<LockedRequest> lockToDecide(Transaction &tx, const QUuid &id,
-                                                        const QUuid &voterId);
+/// The caller must have locked the request.
+[[nodiscard]] LockedRequest readToDecide(Transaction &tx, const QUuid &id, const QUuid &voterId);
 /// The caller must have locked or inserted the request.
 [[nodiscard]] domain::JobInputs readJobInputs(Transaction &tx, const QUuid &id);
+/// Like `readJobInputs` for each member of a set, but without the newer values.
+[[nodiscard]] std::map<QUuid, domain::JobInputs> readJobValuesOfSet(Transaction &tx,
+                                                                    const QUuid &setId);
 
 } // namespace requests
 
