@@ -1,85 +1,27 @@
-"""The calls that measure.py compares. The small company is created through the API, so it works with every schema version."""
+"""The calls that measure.py compares."""
 
-import base64
 import contextlib
 import http.client
 import itertools
 import json
 import os
-import re
 import tempfile
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from typing import Any, Literal
 
 from company_rows import MOUNT, id_of
 from harness import psql
-from large_company import INBOX, INBOX_ROWS, LargeCompany, approval, large_company
-from load import CONNECTIONS, TIMEOUT_SECONDS, Caller, Headers, drive, encode, next_cursor, post, send, send_all, senders
+from large_company import INBOX, INBOX_ROWS, REQUESTS, LargeCompany, approval, large_company
+from load import CONNECTIONS, TIMEOUT_SECONDS, Caller, Headers, Round, drive, encode, next_cursor, post, send, send_all, senders
 from processes import RESTING, MeasuredServer
+from small_company import AGENT, SECRETS, Company
+from whole_changes import BATCH, whole_changes
 
-SECRETS = 1000
 CROWD = 8000
 SET_SIZE = 50
-REQUESTS = "/api/v1/requests"
-# What sb-agent reports about itself in each heartbeat and claim.
-AGENT = {"stores": [{"provider_type": "vault", "cluster_name": "eu"}], "abilities": ["versions", "generate", "remove", "undo"]}
 
-# Takes the number of calls in a round, and returns the callers that make them.
-Round = Callable[[int], list[Caller]]
 Program = Literal["server", "database"]
-
-
-class Company:
-    """A project whose environment covers a store's secrets, and an agent that has discovered them."""
-
-    def __init__(self, server: MeasuredServer):
-        self.server = server
-        self.port = server.port
-        self.database = server.owner
-        self.admin, self.developer, self.approver = map(server.login, ("admin", "developer", "approver"))
-        self.project = send(self.port, post("/api/v1/projects", self.admin, {"name": "shop"}))["id"]
-        environment = send(self.port, post("/api/v1/environments", self.admin, {"project_id": self.project, "name": "prod", "type": "prod"}))
-        targets = [{"provider_type": "vault", "secret_ref_prefix": "shop/"}]
-        send(self.port, encode("PUT", f"/api/v1/environments/{environment['id']}/targets", self.admin, {"targets": targets}))
-
-        self.agent_path, self.agent = self.add_agent("vault")
-        send(self.port, encode("POST", self.agent_path + "/heartbeat", self.agent, AGENT))
-        items = [{"secret_ref": f"shop/{number}", "version": "1"} for number in range(SECRETS)]
-        report = {"cluster_name": "eu", "provider_type": "vault", "items": items}
-        send(self.port, encode("POST", self.agent_path + "/secrets/bulk", self.agent, report))
-
-        # Each pass over the secrets changes different keys, so that no request gets a warning about another one.
-        self.patches = (self.patch(f"shop/{number}", str(turn)) for turn in itertools.count() for number in range(SECRETS))
-
-    def analyze(self) -> None:
-        """Vacuums, analyzes and checkpoints now, so that PostgreSQL doesn't do it at some point during the rounds."""
-        psql(self.database, "VACUUM ANALYZE; CHECKPOINT")
-
-    def add_agent(self, provider: str) -> tuple[str, Headers]:
-        """Creates an agent. Returns its API path and the headers for its calls."""
-        body = {"name": f"{provider} {os.urandom(8).hex()}", "scope": {"provider_type": provider},
-                "public_key": base64.b64encode(os.urandom(32)).decode(), "public_key_algorithm": "x25519"}
-        agent = send(self.port, post("/api/v1/agents", self.admin, body))
-        return "/api/v1/agents/" + agent["id"], {"X-Agent-Secret": agent["agent_secret"]}
-
-    def change(self, secret: str, suffix: str = "") -> dict[str, Any]:
-        return {"target_provider_type": "vault", "target_secret_ref": secret, "project_id": self.project, "environment": "prod",
-                "justification": "benchmark", "key_values": {key + suffix: os.urandom(16).hex() for key in ("USER", "PASSWORD", "TOKEN")}}
-
-    def patch(self, secret: str, suffix: str = "", **more: Any) -> bytes:
-        return post(REQUESTS, self.developer, more | self.change(secret, suffix))
-
-    def submit(self, count: int) -> list[str]:
-        """Submits `count` patches and returns their IDs."""
-        return [request["id"] for request in send_all(self.port, itertools.islice(self.patches, count))]
-
-    def approvals(self, ids: Iterable[str]) -> Iterator[bytes]:
-        return (post(f"{REQUESTS}/{each}/approve", self.approver, {"approve_count": 0}) for each in ids)
-
-    def reads(self, count: int) -> Iterator[bytes]:
-        """Submits patches, and returns calls that read them in turn."""
-        return itertools.cycle([encode("GET", f"{REQUESTS}/{each}", self.developer) for each in self.submit(count)])
 
 
 @dataclass(frozen=True)
@@ -114,9 +56,8 @@ def large(setup: Setup) -> contextlib.AbstractContextManager[LargeCompany]:
 
 
 def middle(setup: Setup) -> contextlib.AbstractContextManager[LargeCompany]:
-    """A company with 6,000 requests. The statement timeout is raised, because the baseline's discovery exceeds it on a busy machine."""
-    return large_company(setup.programs, min(setup.size, 0.04), os.path.join(setup.keep, "150-requests"), requests_per_team=150,
-                         PGOPTIONS="-c statement_timeout=60s", **RESTING)
+    """A company with 6,000 requests."""
+    return large_company(setup.programs, min(setup.size, 0.04), os.path.join(setup.keep, "150-requests"), requests_per_team=150, **RESTING)
 
 
 def rounds_of(calls: Iterator[bytes]) -> Round:
@@ -269,12 +210,6 @@ def update_inbox(company: LargeCompany, total: int) -> Round:
         page = connection.getresponse()
         secrets = itertools.cycle([row["secret_id"] for row in json.load(page)])
         cursor = next_cursor(page.getheader("Link", ""))
-        connection.request("GET", "/api/v1/events", headers=headers)
-        events = connection.getresponse()
-        send(company.port, next(changes_in(company, "dev")))
-        event = next(json.loads(line.removeprefix(b"data: ")) for line in events if b'"type":"request.submit"' in line)
-    if "secret_id" not in event:
-        return rounds_in_series(itertools.repeat(encode("GET", first_page, headers)))
 
     def client(count: int) -> Caller:
         for secret in itertools.islice(secrets, count):
@@ -288,7 +223,7 @@ def update_inbox(company: LargeCompany, total: int) -> Round:
 
 
 def submit_and_approve_minimal(company: LargeCompany, total: int) -> Round:
-    """Submits and approves with `Prefer: return=minimal`. A server that doesn't support the preference sends full responses."""
+    """Submits and approves with `Prefer: return=minimal`."""
     def minimal(call: bytes) -> bytes:
         return call.replace(b"\r\n", b"\r\nPrefer: return=minimal\r\n", 1)
 
@@ -310,8 +245,7 @@ def lint_with_gaps(company: LargeCompany, total: int) -> Round:
     # Each team watches one environment, so outdated discoveries produce one gap per team.
     psql(company.server.owner, "UPDATE discoveries SET finished_at = now() - interval '3 days'")
     call = encode("GET", "/api/v1/policies/lint", company.staff["admin"].headers)
-    # The baseline words this finding differently.
-    if (gaps := len(re.findall("Monitoring is incomplete for|The watch of", json.dumps(send(company.port, call))))) != len(company.teams):
+    if (gaps := json.dumps(send(company.port, call)).count("Monitoring is incomplete for")) != len(company.teams):
         raise SystemExit(f"The lint has {gaps} gaps instead of {len(company.teams)}.")
     return rounds_in_series(itertools.repeat(call))
 
@@ -419,6 +353,8 @@ class Case[AnyCompany: (Company, LargeCompany)]:
     counted: tuple[Program, ...] = ("server", "database")
     # With `prepare_baseline`, the size of the baseline's company relative to ours.
     baseline_scale: float = 1
+    # If set, the rate counts jobs that take several calls each, and a round has a multiple of this many jobs.
+    batch: int | None = None
 
 
 CASES: list[Case[Any]] = [
@@ -429,23 +365,25 @@ CASES: list[Case[Any]] = [
     Case("list", "list of 50 requests", 0.9, 700, small, list_requests),
     Case("summaries", "list of 50 requests with summaries", 0.9, 200, small, list_with_summaries),
     Case("claim", "claim and complete a job", 0.9, 400, small, claim_and_complete),
+    # 1.34 means at most three quarters of the baseline's time.
+    Case("whole", "a whole change with its key lookup", 1.34, 128, small, whole_changes, batch=BATCH),
     Case("crowd", f"a pending patch by ID, beside {CROWD:,} of another secret (baseline: without them)", 0.9, 1500, small, read_in_crowd, read),
     Case("large-nobody", "submit when nobody can approve", 0.9, 100, large, submit_for_nobody),
     Case("large-read", "the requester's read, with a mail server", 0.9, 200, large, read_with_mail),
     Case("large-groups", "list of 10 requests with two groups", 0.9, 100, large, list_with_two_groups),
     Case("large-inbox", "an empty inbox beside the requests for another role", 0.9, 1000, large, empty_inbox),
-    Case("large-update", "inbox update after one event, for a company-wide approver", 20, 10, large, update_inbox),
-    Case("large-minimal", "submit and approve with return=minimal", 1.2, 100, large, submit_and_approve_minimal),
+    Case("large-update", "inbox update after one event, for a company-wide approver", 0.9, 100, large, update_inbox),
+    Case("large-minimal", "submit and approve with return=minimal", 0.9, 100, large, submit_and_approve_minimal),
     Case("large-gaps", "the lint with a gap in each watch (PostgreSQL's time)", 0.8, 1, large, lint_with_gaps, counted=("database",)),
-    Case("large-rules", "the lint with 2,000 rules that select by project (the server's time)", 1.2, 1, large, lint_with_project_rules,
+    Case("large-rules", "the lint with 2,000 rules that select by project (the server's time)", 0.9, 1, large, lint_with_project_rules,
          counted=("server",)),
     Case("large-grant", "a grant for a folder (the server's time)", 0.9, 2, large, grant_for_folder, counted=("server",)),
     Case("large-discovery", "20 new secrets in a watched environment (PostgreSQL's time)", 0.9, 1, middle, discover_new_secrets,
          counted=("database",)),
     Case("large-project", "the tenth and later grants for a project", 0.9, 100, large, grant_for_project),
     Case("large-apply", "apply with 10 policies", 0.9, 1, large, apply_policies),
-    Case("large-preview", "preview a folder's rule", 6, 4, large, preview_rule),
-    Case("large-save", "save a folder's rule", 6, 4, large, save_rule),
+    Case("large-preview", "preview a folder's rule", 0.9, 4, large, preview_rule),
+    Case("large-save", "save a folder's rule", 0.9, 4, large, save_rule),
     Case("growth-preview", "preview a folder's rule (baseline: a tenth of the company)", 0.14, 20, large, preview_rule, preview_rule,
          baseline_scale=0.1),
     Case("growth-save", "save a folder's rule (baseline: a tenth of the company)", 0.14, 20, large, save_rule, save_rule, baseline_scale=0.1),

@@ -181,7 +181,7 @@ class Day:
         for inbox in inboxes:
             await inbox.wait_until_listed(request_id)
         tally.delays[TO_APPROVERS].append(time.monotonic() - submitted_at)
-        for earlier_approvals, voter in enumerate(errand.voters):
+        for voter in errand.voters:
             await asyncio.sleep(errand.thinking)
             # The vote doesn't depend on these calls, so ignore failures.
             with contextlib.suppress(Failed):
@@ -189,7 +189,7 @@ class Day:
             await asyncio.sleep(errand.thinking)
             # The agent can receive the job before the approver gets the response, so measure from the start of the call.
             voted_at = time.monotonic()
-            await voter.approve(request_id, earlier_approvals)
+            await voter.approve(request_id)
         agent = errand.office.agent
         await asyncio.gather(note_delay(TO_INBOX, voted_at, errand.onlooker.wait_until_gone(request_id, voted_at)),
                              *(note_delay(TO_WIDE_INBOX, voted_at, each.wait_until_gone(request_id, voted_at)) for each in self.wide_inboxes))

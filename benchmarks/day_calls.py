@@ -17,6 +17,7 @@ CONNECTIONS_PER_CLIENT = 6
 # A smaller buffer would pause the socket several times for a long list.
 BUFFER_BYTES = 4 << 20
 ID = re.compile(r"[0-9a-f]{8}-[0-9a-f-]{27}")
+SUCCESS = b"HTTP/1.1 2"
 BROKEN = (OSError, asyncio.IncompleteReadError)
 
 Connection = tuple[asyncio.StreamReader, asyncio.StreamWriter]
@@ -99,6 +100,13 @@ class Client:
         """Returns the body of the response, or raises Failed."""
         return (await self.get_page(call, kind))[0]
 
+    async def send_unless_outdated(self, call: bytes) -> bytes | None:
+        """Like `send`, but returns None for status 412, which is a normal part of a decision."""
+        async with self.room:
+            head, body, connection = await self.measure(call, kind_of(call), also_accepted=b"HTTP/1.1 412")
+            self.idle.append(connection)
+            return body if head.startswith(SUCCESS) else None
+
     async def get_page(self, call: bytes, kind: str) -> tuple[bytes, str]:
         """Like `send`, but also returns the cursor of the next page."""
         async with self.room:
@@ -117,7 +125,7 @@ class Client:
                     yield line
         raise self.traffic.tally.fail(kind_of(call), "The server has ended the stream.")
 
-    async def measure(self, call: bytes, kind: str) -> tuple[bytes, bytes, Connection]:
+    async def measure(self, call: bytes, kind: str, also_accepted: bytes = SUCCESS) -> tuple[bytes, bytes, Connection]:
         began = time.monotonic()
         try:
             async with asyncio.timeout(TIMEOUT_SECONDS):
@@ -126,7 +134,7 @@ class Client:
             raise self.traffic.tally.fail(kind, repr(error)) from error
         finally:
             self.traffic.tally.calls[kind].append(time.monotonic() - began)
-        if not head.startswith(b"HTTP/1.1 2"):
+        if not head.startswith((SUCCESS, also_accepted)):
             connection[1].close()
             raise self.traffic.tally.fail(kind, (head.splitlines()[0] + b" " + body[:400]).decode(errors="replace"))
         return head, body, connection

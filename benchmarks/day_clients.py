@@ -17,6 +17,7 @@ from large_company import REQUESTS, Agent, Person, Secret, Team
 from load import Headers, encode, post
 
 EMERGENCIES = REQUESTS + "?may_use_emergency=true"
+DECISIONS = "/api/v1/decisions"
 CLAIM = "POST agents/{id}/jobs/claim, held"
 MAX_TO_NOTIFY = 50
 # While events report every change, a window only does a full reload at this interval.
@@ -143,6 +144,8 @@ class Inbox(abc.ABC):
         self.shown = ""
         # The last response for the shown request.
         self.request: dict[str, Any] = {}
+        # The token of the preview that the person has read, for each request with an open dialog.
+        self.seen: dict[str, str] = {}
         # The event stream's position, now and at the last poll.
         self.position = self.polled_position = b""
         self.polls_since_load = 0
@@ -273,17 +276,28 @@ class Inbox(abc.ABC):
         """Opens the request, and then the dialog for the vote."""
         self.shown = request_id
         await self.load_shown()
-        await self.get(f"{REQUESTS}/{request_id}")
+        await self.preview(request_id)
 
-    async def approve(self, request_id: str, earlier_approvals: int) -> None:
-        body = {"approver_id": self.person.id, "comment": "", "approve_count": earlier_approvals}
-        self.followed[request_id] = json.loads(await self.client.send(post(f"{REQUESTS}/{request_id}/approve", self.headers, body)))
+    async def preview(self, request_id: str) -> None:
+        body = {"action": "approve", "request_ids": [request_id]} | ({"seen": self.seen[request_id]} if request_id in self.seen else {})
+        preview = await self.client.send(encode("POST", DECISIONS + "/preview", self.headers, body))
+        self.seen.setdefault(request_id, json.loads(preview)["token"])
+
+    async def approve(self, request_id: str) -> None:
+        """Confirms the dialog. If the server reports something that the dialog didn't show, the person reviews it and confirms again."""
+        while True:
+            if request_id not in self.seen:
+                await self.preview(request_id)
+            body = {"action": "approve", "request_ids": [request_id], "seen": self.seen.pop(request_id)}
+            if decided := await self.client.send_unless_outdated(post(DECISIONS, self.headers, body)):
+                break
+        self.followed[request_id] = json.loads(decided)[0]
         self.waiting.invalidate()
         self.after_vote(request_id)
 
 
 class BrowserInbox(Inbox):
-    """Mirrors main.js, inbox.js, request_page.js and notices.js in resources/web, on a wide screen."""
+    """Mirrors main.js, inbox.js, request_page.js, decision.js and notices.js in resources/web, on a wide screen."""
 
     def __init__(self, traffic: Traffic, person: Person, reach: str):
         token = person.headers["Authorization"].removeprefix("Bearer ")
@@ -371,7 +385,7 @@ class BrowserInbox(Inbox):
 
 
 class ConsoleInbox(Inbox):
-    """Mirrors live_updates, notifier, inbox_page, request_actions, request_detail and request_watch in console/."""
+    """Mirrors live_updates, notifier, inbox_page, decision_dialog, request_detail and request_watch in console/."""
 
     def __init__(self, traffic: Traffic, person: Person, reach: str):
         super().__init__(traffic, person, person.headers, reach)
@@ -379,7 +393,7 @@ class ConsoleInbox(Inbox):
         self.banner = Reloader(traffic, lambda: self.get("/api/v1/wanted-values"))
         self.details = Reloader(traffic, self.load_shown)
         self.shown_row: dict[str, Any] = {}
-        self.dialog = without_rest(traffic, lambda: self.get(f"{REQUESTS}/{self.shown}"))
+        self.dialog = without_rest(traffic, self.refresh_dialog)
         self.is_deciding = False
         self.gathered: list[Event] = []
         self.emergencies = without_rest(traffic, lambda: self.get_emergencies("&limit=1"))
@@ -444,6 +458,10 @@ class ConsoleInbox(Inbox):
         self.shown_row = self.find_shown_row()
         self.is_deciding = True
         await super().show(request_id)
+
+    async def refresh_dialog(self) -> None:
+        if self.shown in self.seen:
+            await self.preview(self.shown)
 
     def after_vote(self, request_id: str) -> None:
         self.is_deciding = False

@@ -9,7 +9,7 @@ import select
 import socket
 import time
 import uuid
-from collections.abc import Generator, Iterable
+from collections.abc import Callable, Generator, Iterable
 from typing import Any
 
 CONNECTIONS = 8
@@ -18,6 +18,8 @@ CONTENT_LENGTH = re.compile(rb"\r\ncontent-length: *(\d+)", re.IGNORECASE)
 
 Headers = dict[str, str]
 Caller = Generator[bytes, bytes, None]
+# Takes the number of calls in a round, and returns the callers that make them.
+Round = Callable[[int], list[Caller]]
 
 
 def encode(method: str, path: str, headers: Headers, body: Any = None) -> bytes:

@@ -10,6 +10,7 @@ turns, so a busy machine affects both. A round has a fixed number of calls, so b
     set                     preview and approve a set of 50. Its baseline is the same server with 50 similar requests
     list, summaries         list 50 pending changes, without and with summaries
     claim                   an agent claims a job and completes it, without fetching the values
+    whole                   a change from submission to completion (whole_changes.py). Also shows its calls and database round trips
     crowd                   `read`, while another secret has 8,000 open changes. Its baseline is the same server without them
     bulk                    the time of an agent's report of 50,000 secrets in one call
     herd                    claims per second and CPU use while 1,000 agents ask for work without a pause. The server must pace them
@@ -38,10 +39,11 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import Any
 
-from cases import CASES, Case, Company, Program, Round, Setup, changes_in, large, running, series_of_policies
+from cases import CASES, Case, Program, Setup, changes_in, large, running, series_of_policies
 from large_company import add_options
-from load import CONNECTIONS, Caller, drive, encode, post, send, send_all, senders
+from load import CONNECTIONS, Caller, Round, drive, encode, post, send, send_all, senders
 from processes import MeasuredServer, resident_mib
+from small_company import Company
 
 MAX_MEMORY_MIB = 48
 IDLE_AGENTS = 1000
@@ -65,18 +67,35 @@ class Side:
     # The microseconds per call in each round.
     server_cpu: list[float] = field(default_factory=list)
     database_cpu: list[float] = field(default_factory=list)
+    # The HTTP calls and database round trips of all rounds.
+    responses: int = 0
+    round_trips: int = 0
+
+    def counting(self, caller: Caller) -> Caller:
+        with contextlib.suppress(StopIteration):
+            call = next(caller)
+            while True:
+                body = yield call
+                self.responses += 1
+                call = caller.send(body)
 
     def run_round(self) -> None:
-        callers = self.callers(self.calls)
+        callers = [self.counting(caller) for caller in self.callers(self.calls)]
+        trips_before = self.server.round_trips()
         before = self.server.cpu_seconds()
         self.rates.append(self.calls / drive(self.server.port, callers))
         after = self.server.cpu_seconds()
         self.server_cpu.append((after[0] - before[0]) * 1e6 / self.calls)
         self.database_cpu.append((after[1] - before[1]) * 1e6 / self.calls)
+        self.round_trips += self.server.round_trips() - trips_before
 
     def costs(self, counted: tuple[Program, ...]) -> list[float]:
         times = {"server": self.server_cpu, "database": self.database_cpu}
         return [sum(parts) for parts in zip(*(times[program] for program in counted))]
+
+    def steps(self) -> str:
+        jobs = self.calls * len(self.rates)
+        return f"{self.responses / jobs:.1f} calls and {self.round_trips / jobs:.1f} database round trips"
 
     def cells(self) -> str:
         return "{:,.0f} | {:,.0f} + {:,.0f}".format(*(statistics.median(each) for each in (self.rates, self.server_cpu, self.database_cpu)))
@@ -96,7 +115,8 @@ def compare(case: Case[Any], options: argparse.Namespace) -> bool:
             other = Setup(options.programs, options.size * case.baseline_scale, options.keep)
         setups.append((other, case.prepare_baseline or case.prepare))
     # With a fixed number of calls, both servers' tables grow at the same rate.
-    calls = math.ceil(case.rate * options.seconds)
+    batch = case.batch or 1
+    calls = math.ceil(case.rate * options.seconds / batch) * batch
     with contextlib.ExitStack() as stack:
         sides = []
         for setup, prepare in setups:
@@ -111,13 +131,14 @@ def compare(case: Case[Any], options: argparse.Namespace) -> bool:
         for number in range(options.rounds):
             for side in reversed(sides) if number % 2 else sides:
                 side.run_round()
+    title = case.title + (": " + ", baseline ".join(side.steps() for side in sides) if case.batch else "")
     if options.alone:
-        print(f"| {case.name} | {case.title} | {sides[0].cells()} | | | | |", flush=True)
+        print(f"| {case.name} | {title} | {sides[0].cells()} | | | | |", flush=True)
         return True
     now, baseline = sides
     ratios = [theirs / ours for ours, theirs in zip(now.costs(case.counted), baseline.costs(case.counted))]
     ratio = round(statistics.median(ratios), 2)
-    print(f"| {case.name} | {case.title} | {now.cells()} | {baseline.cells()} | **{ratio:.2f}** ({min(ratios):.2f}–{max(ratios):.2f}) "
+    print(f"| {case.name} | {title} | {now.cells()} | {baseline.cells()} | **{ratio:.2f}** ({min(ratios):.2f}–{max(ratios):.2f}) "
           f"| {case.floor}{'' if ratio >= case.floor else ', missed'} |", flush=True)
     return ratio >= case.floor
 

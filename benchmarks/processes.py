@@ -6,7 +6,7 @@ import time
 from typing import Any
 
 from harness import KEYS, Server, free_port
-from load import Headers, encode, send
+from load import Headers, drive, encode, send, senders
 
 TICKS = os.sysconf("SC_CLK_TCK")
 # Starting on the data of a large company can take minutes.
@@ -86,6 +86,12 @@ class MeasuredServer:
         """Returns the CPU time of the server and of its PostgreSQL."""
         ended = sum(map(int, fields_of(self.postmaster)[13:15])) / TICKS
         return cpu_seconds(self.pid), ended + sum(map(cpu_seconds, [self.postmaster, *children_of(self.postmaster)]))
+
+    def round_trips(self) -> int:
+        """Returns how often the server has waited for the database."""
+        bodies: list[bytes] = []
+        drive(self.port, senders([encode("GET", "/metrics", {})], bodies)[:1])
+        return next(int(line.split()[1]) for line in bodies[0].splitlines() if line.startswith(b"sb_database_round_trips_total "))
 
     def stop(self):
         self.measured.stop()

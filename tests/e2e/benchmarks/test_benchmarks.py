@@ -30,7 +30,7 @@ class Runs(unittest.TestCase):
         self.assertEqual(re.findall(r".*\*\*(?:empty|not empty|unequal answers)\*\*", output), [])
 
     def test_baseline_comparison_lists_cases_below_their_threshold(self):
-        cases = ["set", "summaries", "large-nobody", "large-read", "large-groups", "large-inbox", "large-gaps", "large-grant",
+        cases = ["set", "summaries", "whole", "large-nobody", "large-read", "large-groups", "large-inbox", "large-gaps", "large-grant",
                  "large-discovery", "large-project", "large-apply"]
         output = self.run_to(r"^Missed: |^Nothing was missed", "measure.py", "--baseline", BIN,
                              "--only", ",".join([*cases, "large-submit", "large-series"]), "--rounds", "1", "--seconds", "0.1", *self.keep)

@@ -72,7 +72,9 @@ private Q_SLOTS:
     void noticesGoToTheLog();
     void preparedStatementsDoNotPileUp();
     void beginAndSentStatementsShareRoundTrips();
+
     void sentValuesAreData_data() { textParametersRoundTrip_data(); }
+
     void sentValuesAreData();
     void largeQueueRunsEarly();
     void sentStatementFailsTheNextCall_data();
@@ -404,8 +406,9 @@ void TestTransaction::sentValuesAreData()
 {
     QFETCH(QString, text);
     Transaction tx(connection());
-    tx.send(u"SELECT set_config('test.text', ?, true), set_config('test.hex', encode(?, 'hex'), true)"_s,
-            {text, text.toUtf8()});
+    tx.send(
+        u"SELECT set_config('test.text', ?, true), set_config('test.hex', encode(?, 'hex'), true)"_s,
+        {text, text.toUtf8()});
     const auto row = tx.queryRow(
         u"SELECT current_setting('test.text') AS text, decode(current_setting('test.hex'), 'hex') AS bytes"_s);
     QCOMPARE(row->text("text"_L1), text);
@@ -593,7 +596,8 @@ void TestTransaction::connectionLostWithinTransactionFailsIt()
         Transaction tx(connection());
         const quint64 opened = m_db.database.figures().opened;
         QVERIFY_THROWS_EXCEPTION(
-            StorageError, tx.query(u"SELECT pg_terminate_backend(pg_backend_pid()), pg_sleep(600)"_s));
+            StorageError,
+            tx.query(u"SELECT pg_terminate_backend(pg_backend_pid()), pg_sleep(600)"_s));
         QCOMPARE(m_db.database.figures().opened, opened);
     }
     QCOMPARE(projects(), before);
