@@ -37,6 +37,20 @@ void withoutBackgroundWork(config::ServerConfig &config)
 /// counted again.
 constexpr int rounds = 3;
 
+/// Statements count too, because one that shares a round trip still costs CPU time.
+struct Cost
+{
+    int trips = 0;
+    int statements = 0;
+
+    auto operator<=>(const Cost &) const = default;
+
+    [[nodiscard]] QByteArray text() const
+    {
+        return u"{%1, %2}"_s.arg(trips).arg(statements).toLatin1();
+    }
+};
+
 struct CountedRead
 {
     const char *path;
@@ -138,6 +152,13 @@ private:
         const int before = test::roundTripsOf(*m_fixture);
         call();
         return test::roundTripsOf(*m_fixture) - before;
+    }
+
+    template <typename Call> Cost costOf(const Call &call)
+    {
+        const int before = test::statementsOf(*m_fixture);
+        const int trips = during(call);
+        return {.trips = trips, .statements = test::statementsOf(*m_fixture) - before};
     }
 
     /// Returns how often the call waits when nothing else does.
@@ -305,14 +326,14 @@ void TestRoundTrips::writesMakeExpectedNumberOfRoundTrips()
 
     // A completed job reads and renews the state of its secret, and keeps the former dates for an
     // undo. With GitOps, it also looks for the applications that use the secret.
-    const std::map<QByteArray, int> expected{{"submit", 11},  {"submit 3 values", 11},
-                                             {"approve", 13}, {"heartbeat", 5},
-                                             {"claim", 7},    {"complete", 12}};
-    std::map<QByteArray, int> waited;
+    const std::map<QByteArray, Cost> expected{{"submit", {8, 9}},  {"submit 3 values", {8, 9}},
+                                             {"approve", {11, 11}}, {"heartbeat", {4, 3}},
+                                             {"claim", {5, 5}},    {"complete", {9, 10}}};
+    std::map<QByteArray, Cost> waited;
     const auto count = [&](const char *what, const auto &call) {
-        const int trips = during(call);
-        const auto known = waited.emplace(what, trips).first;
-        known->second = std::min(known->second, trips);
+        const Cost cost = costOf(call);
+        const auto known = waited.emplace(what, cost).first;
+        known->second = std::min(known->second, cost);
     };
     const QDeadlineTimer end(test::deadlineMs);
     for (int round = 0; round < rounds || (waited != expected && !end.hasExpired()); ++round) {
@@ -331,8 +352,8 @@ void TestRoundTrips::writesMakeExpectedNumberOfRoundTrips()
         count("complete", [&] { QCOMPARE(asAgent(done, R"({"status":"succeeded"})"), QString()); });
     }
     QByteArrayList counts;
-    for (const auto &[what, trips] : waited)
-        counts.append(what + ": " + QByteArray::number(trips));
+    for (const auto &[what, cost] : waited)
+        counts.append(what + ": " + cost.text());
     QVERIFY2(waited == expected, counts.join(", ").constData());
 }
 
