@@ -173,7 +173,7 @@ class Scene:
         call = next(work)
         while True:
             method, path = call.decode().split(" ", 2)[:2]
-            step = "wraps/{id}" if method == "GET" else path.rpartition("/")[2]
+            step = path.rpartition("/")[2]
             response = self.visit.call(f"agent's {method} {step}" if is_measured else None, call)
             if step == "complete":
                 return

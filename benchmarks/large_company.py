@@ -20,7 +20,7 @@ import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from functools import cached_property
 from typing import Any
@@ -28,7 +28,7 @@ from typing import Any
 import company_rows as rows
 from company_rows import id_of
 from harness import JWT_SECRET, psql
-from harness.crypto import AESGCM
+from harness.crypto import AESGCM, HKDF, Encoding, PublicFormat, X25519PrivateKey, X25519PublicKey, hashes
 from load import Caller, Headers, encode, post, send_all
 from mail_sink import MailSink
 from processes import MeasuredServer
@@ -37,6 +37,9 @@ REQUESTS = "/api/v1/requests"
 INBOX = REQUESTS + "?may_decide=true&with_reviews=true&with_summary=true"
 INBOX_ROWS = 1000
 ABILITIES = ["versions", "generate", "remove", "undo", "discover_unnamed", "any_names", "inspect"]
+# All simulated agents open their data keys with this key pair.
+PRIVATE_KEY = X25519PrivateKey.generate()
+PUBLIC_KEY = PRIVATE_KEY.public_key().public_bytes(Encoding.Raw, PublicFormat.Raw)
 
 
 def base64url(raw: bytes) -> bytes:
@@ -91,7 +94,8 @@ class Agent:
         return encode("POST", self.path + "/heartbeat", self.headers, self.about)
 
     def claim(self, wait_seconds: int = 12) -> bytes:
-        return encode("POST", self.path + "/jobs/claim", {**self.headers, "Prefer": f"wait={wait_seconds}"}, self.about)
+        return encode("POST", self.path + "/jobs/claim", {**self.headers, "Prefer": f"wait={wait_seconds}"},
+                      self.about | {"public_key": base64.b64encode(PUBLIC_KEY).decode()})
 
     def work(self, job: dict[str, Any]) -> Caller:
         """Makes all calls for a claimed job. The last one completes it."""
@@ -104,26 +108,30 @@ class Agent:
             yield encode("POST", self.path + "/secrets/bulk", claim,
                          {"cluster_name": self.store, "provider_type": "vault", "provider_config": {"kvMount": rows.MOUNT}, "items": items})
         elif job["job_type"] == "patch":
-            for wrap in payload.get("wraps", []):
-                yield encode("GET", f"{self.path}/wraps/{wrap['wrap_id']}", claim)
-            yield encode("POST", f"{self.path}/jobs/{job['id']}/write", claim, {"version": str(secret.version)})
+            yield encode("POST", f"{self.path}/jobs/{job['id']}/write", claim,
+                         {"version": str(secret.version), "return_values": bool(payload.get("wraps"))})
             result |= {"secret_before": secret.state(), "version_before": str(secret.version), "version_after": str(secret.version + 1),
                        "unchanged_keys": []}
             secret.version += 1
         elif job["job_type"] == "read":
-            for key in payload.get("target_keys") or rows.KEYS:
-                data_key = json.loads((yield encode("POST", self.path + "/dek", self.headers, {})))
-                yield encode("POST", self.path + "/wraps", claim, {"request_id": payload["request_id"], "key_name": key, "envelope": seal(data_key)})
+            result["values"] = random_values(job, payload.get("target_keys") or rows.KEYS)
         if secret:
             result["secret"] = secret.state()
         yield encode("POST", f"{self.path}/jobs/{job['id']}/complete", claim, result)
 
 
-def seal(data_key: dict[str, str]) -> dict[str, str]:
-    nonce = os.urandom(12)
-    sealed = AESGCM(base64.b64decode(data_key["plaintext"])).encrypt(nonce, os.urandom(16).hex().encode(), None)
-    return {"algorithm": "aes-256-gcm", "nonce": base64.b64encode(nonce).decode(), "ciphertext": base64.b64encode(sealed).decode(),
-            "dek_ciphertext": data_key["ciphertext"], "dek_kms_key_id": data_key["kms_key_id"]}
+def random_values(job: dict[str, Any], keys: Iterable[str]) -> list[dict[str, str]]:
+    """Returns a random value for each key, encrypted with the data key of a claimed read."""
+    ephemeral, nonce, ciphertext = (base64.b64decode(job["data_key"][part]) for part in ("ephemeral_public_key", "nonce", "ciphertext"))
+    shared = PRIVATE_KEY.exchange(X25519PublicKey.from_public_bytes(ephemeral))
+    sealing_key = HKDF(hashes.SHA256(), 32, ephemeral + PUBLIC_KEY, b"secrets-bridge.wrap.v1").derive(shared)
+    data_key = AESGCM(AESGCM(sealing_key).decrypt(nonce, ciphertext, None))
+
+    def value_of(key: str) -> dict[str, str]:
+        nonce = os.urandom(12)
+        sealed = data_key.encrypt(nonce, os.urandom(16).hex().encode(), key.encode())
+        return {"key_name": key, "nonce": base64.b64encode(nonce).decode(), "ciphertext": base64.b64encode(sealed).decode()}
+    return [value_of(key) for key in keys]
 
 
 class Team:

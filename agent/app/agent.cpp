@@ -74,6 +74,7 @@ Agent::Agent(const AgentConfig &config, const crypto::X25519KeyPair &keys, Store
     }
     if (config.reportsKeyNames)
         m_api.addAbility(u"inspect"_s);
+    m_api.setPublicKey(m_keys.publicKey);
     m_api.addAbility(m_lock ? u"orders"_s : api::deleteAbility.toString());
     if (hasDatabaseUsers(m_stores))
         m_api.addAbility(api::databaseUsersAbility.toString());

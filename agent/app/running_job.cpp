@@ -157,6 +157,8 @@ JobOutcome RunningJob::carryOut(const std::stop_token &stop, core::Error &error)
     const client::AgentApi api(http, m_jobContext.config.endpoint, m_jobContext.config.agentId,
                                m_agentSecret.clone());
     const auto result = execute(api, stop);
+    if (result && result->isReported)
+        return JobOutcome::Succeeded;
     if (!result)
         error = result.error();
     if (!result && error.code == core::ErrorCode::NotInLock)

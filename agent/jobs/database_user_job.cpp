@@ -1,6 +1,7 @@
 #include "agent/jobs/database_user_job.h"
 
 #include "agent/jobs/job_work.h"
+#include "agent/jobs/read_job.h"
 #include "agent/providers/database_user_source.h"
 #include "agent/providers/retry.h"
 #include "shared/api/database_user.h"
@@ -101,12 +102,10 @@ Result<JobResult> createDatabaseUser(const JobTools &tools, const ParsedJob &job
         {.key = u"username"_s,
          .bytes = core::SecretBytes::copyOf(std::string_view(user->username.toStdString()))});
     values.push_back({.key = u"password"_s, .bytes = std::move(user->password)});
-    if (const auto posted = postAll(tools, job, *work, values, stop); !posted)
-        return failure(posted);
     client::SecretState role{.exists = true, .form = u"keys"_s};
     if (tools.reportsKeyNames)
         role.keys = api::databaseUserKeys();
-    return JobResult{.secret = role};
+    return completeRead(tools, job, values, {.secret = role}, stop);
 }
 
 Result<JobResult> removeDatabaseUser(const JobTools &tools, const ParsedJob &job, JobState &state,

@@ -17,10 +17,6 @@ using core::Result;
 
 namespace {
 
-/// nginx accepts request bodies of up to 1 MiB by default. This leaves room for the rest of the
-/// body.
-constexpr qsizetype maxPartBytes = 900 * 1024;
-
 struct Wanted
 {
     Provider *provider = nullptr;

@@ -22,6 +22,8 @@ struct ParsedJob
     QString jobType = {};
     api::JobPayload payload = {};
     std::optional<client::EarlierWrite> earlierWrite = {};
+    /// For a read: the key that encrypts its values, sealed to this agent.
+    std::optional<crypto::SealedEnvelope> dataKey = {};
     /// When the claim arrived.
     BootClock::time_point claimedAt = BootClock::now();
 };
@@ -93,6 +95,8 @@ struct JobResult
     std::optional<QStringList> unchangedKeys = {};
     /// Only for a patch that comes from a signed order.
     QByteArray receipt = {};
+    /// True for a read, which completes its job in the call that sends the values.
+    bool isReported = false;
 };
 
 /// Runs the job. Returns its result, or an error that is safe to show to the requester. Neither

@@ -184,12 +184,17 @@ Result<void> recordWrite(const JobTools &tools, const ParsedJob &job,
         callWithRetry<void>(tools.random, stop, [&](QObject *context, ApiCallback<void> done) {
             tools.api.recordWrite(job.claim, write, context, std::move(done));
         });
+    if (!recorded)
+        return writeRefusal(u"Could not record the secret's version."_s, recorded.error());
+    return {};
+}
+
+core::Failure writeRefusal(const QString &what, const client::ApiError &error)
+{
     // The secret existed when the approvers or an earlier claim saw it, but it is gone now.
-    if (!recorded && recorded.error().error.code == ErrorCode::WrongState)
-        return failure(ErrorCode::InvalidValue, recorded.error().error.message);
-    return recorded
-               ? Result<void>()
-               : Result<void>(serverRefusal(u"Could not record the secret's version."_s, recorded));
+    if (error.error.code == ErrorCode::WrongState)
+        return failure(ErrorCode::InvalidValue, error.error.message);
+    return serverRefusal(what, client::ApiResult<void>(std::unexpected(error)));
 }
 
 } // namespace sb::agent

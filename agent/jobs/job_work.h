@@ -10,6 +10,10 @@
 
 namespace sb::agent {
 
+/// The size at which a long list is split across calls. nginx accepts request bodies of up to 1 MiB
+/// by default, and this leaves room for the rest of the body.
+inline constexpr qsizetype maxPartBytes = 900 * 1024;
+
 /// What a patch, a read or an inspection operates on.
 struct Work
 {
@@ -69,13 +73,8 @@ struct Work
                                              const client::WriteRecord &write,
                                              const std::stop_token &stop);
 
-/// Posts the values that were read. If the request asks for all keys, skips any key whose name the
-/// server rejects, so that the requester still gets the other values. Returns a note about the
-/// skipped keys.
-[[nodiscard]] core::Result<QString> postAll(const JobTools &tools, const ParsedJob &job,
-                                            const Work &work,
-                                            const std::vector<Bundle::Value> &values,
-                                            const std::stop_token &stop);
+/// Converts the error of a call that records a write.
+[[nodiscard]] core::Failure writeRefusal(const QString &what, const client::ApiError &error);
 
 /// Converts an error from the server. Preserves the code ClaimLost, after which this agent must not
 /// report the job's outcome.

@@ -3,75 +3,22 @@
 #include "agent/providers/retry.h"
 #include "shared/api/change_text.h"
 #include "shared/core/base64_text.h"
-#include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
 #include "shared/crypto/hkdf.h"
-#include "shared/crypto/sha256.h"
-#include "shared/crypto/x25519.h"
 
 #include <string_view>
 
 namespace sb::agent {
 
 using namespace Qt::StringLiterals;
-using client::ApiCallback;
 using core::ErrorCode;
 using core::failure;
 using core::Result;
 
 namespace {
 
-/// How many times to fetch a value that keeps arriving sealed to another key.
-constexpr int keyAttempts = 3;
 /// Matches the server's limit.
 constexpr int maxGeneratedLength = 1024;
-
-/// Opens a sealed value. A plaintext value is rejected as a downgrade. Returns Conflict if the
-/// value was sealed to another key.
-Result<NewValue> openWrap(const JobTools &tools, const QUuid &id, const client::FetchedWrap &wrap)
-{
-    if (wrap.wrapId != id)
-        return failure(ErrorCode::InvalidValue,
-                       u"The value sent by the server does not match the one in the request."_s);
-    if (wrap.value || !wrap.sealed)
-        return failure(ErrorCode::InvalidValue,
-                       u"The server sent a value that is not encrypted for this agent."_s);
-    auto value = crypto::openEnvelope(tools.privateKey, *wrap.sealed);
-    if (!value)
-        return failure(ErrorCode::Conflict,
-                       u"Could not decrypt the value with this agent's key."_s);
-    if (crypto::sha256(value->span()).toHex() != wrap.contentHash)
-        return failure(ErrorCode::InvalidValue, u"The value does not match its checksum."_s);
-    return NewValue{.key = wrap.keyName, .bytes = std::move(*value)};
-}
-
-/// Fetches and decrypts one value. Another process with this agent's identity, or a database
-/// restore, may have replaced the agent's public key on the server. In that case, the agent
-/// registers its key again and repeats the fetch.
-Result<NewValue> fetchValue(const JobTools &tools, const ParsedJob &job, const QUuid &id,
-                            const QString &what, const std::stop_token &stop)
-{
-    for (int attempt = 1;; ++attempt) {
-        const auto wrap = callWithRetry<client::FetchedWrap>(
-            tools.random, stop, [&](QObject *context, ApiCallback<client::FetchedWrap> callback) {
-                tools.api.getWrap(job.claim, id, context, std::move(callback));
-            });
-        if (!wrap)
-            return serverRefusal(what, wrap);
-        auto value = openWrap(tools, id, *wrap);
-        if (value)
-            return value;
-        if (value.error().code != ErrorCode::Conflict || attempt == keyAttempts)
-            return explained(what, value.error());
-        const auto announced = callWithRetry<void>(
-            tools.random, stop, [&](QObject *context, ApiCallback<void> callback) {
-                tools.api.putPublicKey(*crypto::x25519PublicKey(tools.privateKey), context,
-                                       std::move(callback));
-            });
-        if (!announced)
-            return serverRefusal(what, announced);
-    }
-}
 
 Result<std::vector<NewValue>> generatedValuesFor(const JobTools &tools, const ParsedJob &job)
 {
@@ -196,7 +143,7 @@ core::SecretBytes randomText(crypto::RandomSource &random, int length, const QBy
     return text;
 }
 
-Result<std::vector<NewValue>> newValuesFor(const JobTools &tools, const ParsedJob &job,
+Result<std::vector<NewValue>> ownValuesFor(const JobTools &tools, const ParsedJob &job,
                                            const Work &work, const std::stop_token &stop)
 {
     if (job.payload.undo)
@@ -207,25 +154,6 @@ Result<std::vector<NewValue>> newValuesFor(const JobTools &tools, const ParsedJo
     const auto nothing = std::make_shared<const Bundle>();
     for (const QString &key : job.payload.removedKeys)
         values->push_back({.key = key, .asIn = nothing});
-    for (const api::WrapOfKey &wrap : job.payload.wraps.value_or(std::vector<api::WrapOfKey>())) {
-        auto value = fetchValue(tools, job, wrap.id,
-                                u"Could not fetch the value for %1 (wrap %2)."_s.arg(
-                                    core::quoted(wrap.key), core::toText(wrap.id)),
-                                stop);
-        if (!value)
-            return failure(value);
-        if (value->key.isEmpty())
-            value->key = wrap.key;
-        if (tools.order) {
-            auto opened = tools.order->openNewValue(value->key, value->bytes);
-            if (!opened)
-                return failure(opened);
-            value->bytes = std::move(*opened);
-        }
-        values->push_back(std::move(*value));
-    }
-    if (values->empty())
-        return invalidJob(u"it has no values"_s);
     return values;
 }
 

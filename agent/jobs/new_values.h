@@ -29,9 +29,9 @@ struct NewValue
 [[nodiscard]] core::SecretBytes randomText(crypto::RandomSource &random, int length,
                                            const QByteArray &alphabet);
 
-/// Fetches the job's values, generates the ones that it asks for, and adds entries for the keys
-/// that it removes. For an undo, reads the earlier version from the store.
-[[nodiscard]] core::Result<std::vector<NewValue>> newValuesFor(const JobTools &tools,
+/// Returns the values that don't come from the server: those that the job asks to generate, and
+/// entries for the keys that it removes. For an undo, reads the earlier version from the store.
+[[nodiscard]] core::Result<std::vector<NewValue>> ownValuesFor(const JobTools &tools,
                                                                const ParsedJob &job,
                                                                const Work &work,
                                                                const std::stop_token &stop);

@@ -6,6 +6,8 @@
 #include "shared/core/timestamp_text.h"
 #include "shared/core/wording.h"
 
+#include <algorithm>
+
 namespace sb::agent {
 
 using namespace Qt::StringLiterals;
@@ -179,6 +181,17 @@ Result<void> checkAgainstBases(const JobTools &tools, const ParsedJob &job, cons
         }
     }
     return newer.isEmpty() ? Result<void>() : newerValueError(job, work, now, newer);
+}
+
+bool isAtBases(const JobTools &tools, const ParsedJob &job, const Work &work,
+               const StoredSecret &now, const std::stop_token &stop)
+{
+    if (!job.payload.bases || !now.exists)
+        return true;
+    return std::ranges::all_of(*job.payload.bases, [&](const api::BaseVersion &base) {
+        return BaseLookup(tools, work, api::factsOf(job.payload.providerType), base, stop)
+            .isCurrent(now);
+    });
 }
 
 } // namespace sb::agent

@@ -14,4 +14,8 @@ checkAgainstBases(const JobTools &tools, const ParsedJob &job, const Work &work,
                   const std::vector<NewValue> &values, const StoredSecret &now,
                   const StoredSecret *checked, const std::stop_token &stop);
 
+/// Returns whether checkAgainstBases() accepts `now` whatever the values are.
+[[nodiscard]] bool isAtBases(const JobTools &tools, const ParsedJob &job, const Work &work,
+                             const StoredSecret &now, const std::stop_token &stop);
+
 } // namespace sb::agent

@@ -5,6 +5,7 @@
 #include "agent/jobs/new_values.h"
 #include "agent/jobs/newer_values.h"
 #include "agent/jobs/unchanged_keys.h"
+#include "agent/jobs/value_fetch.h"
 #include "agent/providers/plain_value.h"
 #include "agent/providers/retry.h"
 #include "shared/core/wording.h"
@@ -33,6 +34,8 @@ struct PatchJob
     const std::vector<NewValue> &values;
     /// The write mark of the values that this claim generated.
     QString mark = {};
+    /// True if the first attempt's write was recorded in the call that fetched the values.
+    bool isFirstWriteRecorded = false;
     const std::stop_token &stop;
 };
 
@@ -268,9 +271,24 @@ WriteResult writeWithRetry(const PatchJob &run, const StoredSecret &before,
     return std::move(*written);
 }
 
+/// Records a write on top of `before`. Nothing may be written unless this succeeds.
+Result<void> announceWrite(const PatchJob &run, const StoredSecret &before, bool isFirst)
+{
+    if (!isFirst || !run.isFirstWriteRecorded) {
+        const auto recorded = recordWrite(
+            run.tools, run.job,
+            {.version = before.shownVersion, .exists = before.exists, .mark = run.mark}, run.stop);
+        if (!recorded)
+            return recorded;
+    }
+    return run.tools.order
+               ? run.tools.order->beforeWrite({.version = before.shownVersion, .mark = run.mark})
+               : Result<void>();
+}
+
 /// Merges the values into the stored secret and writes it. Returns nullopt if this patch had no
 /// effect because the secret has changed since `before` was read. `checked` is what the previous
-/// attempt read, or null.
+/// attempt read, or null in the first attempt.
 Result<std::optional<JobResult>> patchOnce(const PatchJob &run, const StoredSecret &before,
                                            const StoredSecret *checked, JobState &state)
 {
@@ -302,12 +320,7 @@ Result<std::optional<JobResult>> patchOnce(const PatchJob &run, const StoredSecr
         kept = checkAgainstBases(tools, run.job, run.work, run.values, before, checked, run.stop);
     if (!kept)
         return failure(kept);
-    auto recorded = recordWrite(
-        tools, run.job, {.version = before.shownVersion, .exists = before.exists, .mark = run.mark},
-        run.stop);
-    if (recorded && tools.order)
-        recorded = tools.order->beforeWrite({.version = before.shownVersion, .mark = run.mark});
-    if (!recorded)
+    if (const auto recorded = announceWrite(run, before, checked == nullptr); !recorded)
         return failure(recorded);
     const core::SecretBytes content = merged->bundle.toJson();
     const WriteResult written = writeWithRetry(run, before, content);
@@ -373,6 +386,53 @@ Result<std::optional<JobResult>> attemptPatch(const PatchJob &run, const StoredS
     return patchOnce(run, before, checked ? &*checked : nullptr, state);
 }
 
+/// Returns whether to record the write before the values are known, in the call that fetches them.
+/// If the agent dies after that, the record makes the outcome doubtful, so this is only for a patch
+/// that nothing but its values could stop. It must also never replace an earlier claim's record.
+bool isWriteExpected(const JobTools &tools, const ParsedJob &job, const Work &work,
+                     const StoredSecret &before, const std::stop_token &stop)
+{
+    if (job.earlierWrite || !isAtBases(tools, job, work, before, stop))
+        return false;
+    return before.exists ? !isBehind(work, before) : job.payload.removedKeys.isEmpty();
+}
+
+/// All values of a patch.
+struct PatchValues
+{
+    std::vector<NewValue> values = {};
+    QString mark = {};
+    bool isWriteRecorded = false;
+};
+
+Result<PatchValues> valuesFor(const JobTools &tools, const ParsedJob &job, const Work &work,
+                              const StoredSecret &before, const std::stop_token &stop)
+{
+    auto own = ownValuesFor(tools, job, work, stop);
+    // An undo's own write can push the version that it restores out of the store's history, so this
+    // error doesn't prove that nothing was written.
+    if (!own && job.payload.undo && job.earlierWrite &&
+        job.earlierWrite->version != before.shownVersion)
+        return explained(u"An earlier attempt may already have applied the undo."_s, own.error());
+    if (!own)
+        return failure(own);
+    PatchValues all{.values = std::move(*own)};
+    all.mark = writeMarkOf(tools, work.target.jobId, all.values);
+    if (!job.payload.undo && job.payload.wraps && !job.payload.wraps->empty()) {
+        all.isWriteRecorded = isWriteExpected(tools, job, work, before, stop);
+        const client::WriteRecord write{
+            .version = before.shownVersion, .exists = before.exists, .mark = all.mark};
+        auto fetched = fetchValues(tools, job,
+                                   all.isWriteRecorded ? std::optional(write) : std::nullopt, stop);
+        if (!fetched)
+            return failure(fetched);
+        std::ranges::move(*fetched, std::back_inserter(all.values));
+    }
+    if (all.values.empty())
+        return invalidJob(u"it has no values"_s);
+    return all;
+}
+
 } // namespace
 
 Result<JobResult> patch(const JobTools &tools, const ParsedJob &job, JobState &state,
@@ -386,13 +446,7 @@ Result<JobResult> patch(const JobTools &tools, const ParsedJob &job, JobState &s
     auto before = readForPatch(tools, *work, state, stop);
     if (!before)
         return failure(before);
-    const auto values = newValuesFor(tools, job, *work, stop);
-    // An undo's own write can push the version that it restores out of the store's history, so this
-    // error doesn't prove that nothing was written.
-    if (!values && job.payload.undo && job.earlierWrite &&
-        job.earlierWrite->version != before->shownVersion)
-        return explained(u"An earlier attempt may already have applied the undo."_s,
-                         values.error());
+    const auto values = valuesFor(tools, job, *work, *before, stop);
     if (!values)
         return failure(values);
     // Check the lock again. The server may have delayed the values, and settle() is about to
@@ -402,8 +456,9 @@ Result<JobResult> patch(const JobTools &tools, const ParsedJob &job, JobState &s
     const PatchJob run{.tools = tools,
                        .job = job,
                        .work = *work,
-                       .values = *values,
-                       .mark = writeMarkOf(tools, work->target.jobId, *values),
+                       .values = values->values,
+                       .mark = values->mark,
+                       .isFirstWriteRecorded = values->isWriteRecorded,
                        .stop = stop};
     client::Backoff backoff(tools.random, {.first = std::chrono::milliseconds(20),
                                            .max = std::chrono::milliseconds(250)});

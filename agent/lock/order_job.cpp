@@ -146,7 +146,8 @@ private:
                                   .wraps = wraps,
                                   .generatedValues = wanted.generatedValues,
                                   .removedKeys = wanted.removedKeys,
-                                  .bases = m_job.payload.bases}};
+                                  .bases = m_job.payload.bases},
+                      .dataKey = m_job.dataKey};
         if (m_order.undo.isEmpty())
             return job;
         const auto undone = m_journal.find(m_order.undo);

@@ -11,6 +11,8 @@
 
 #include <QJsonArray>
 #include <QJsonDocument>
+#include <QUrl>
+#include <QUrlQuery>
 
 namespace sb::cli::conformance {
 
@@ -51,6 +53,14 @@ QByteArray decoded(const QJsonObject &object, const QString &name)
 QJsonObject objectOf(const PlainRequest &request)
 {
     return QJsonDocument::fromJson(request.body).object();
+}
+
+QJsonObject jsonOf(const crypto::SealedEnvelope &sealed)
+{
+    return {{u"algorithm"_s, crypto::sealedAlgorithm},
+            {u"ciphertext"_s, encoded(sealed.ciphertext)},
+            {u"nonce"_s, encoded(sealed.nonce)},
+            {u"ephemeral_public_key"_s, encoded(sealed.ephemeralPublicKey)}};
 }
 
 QByteArray randomBytes(std::size_t size)
@@ -157,7 +167,7 @@ PlainResponse ControlPlane::respondTo(const PlainRequest &request)
     if (request.header("x-agent-secret") != m_secret)
         return fault(401, u"agent_auth_rejected"_s,
                      named + u": X-Agent-Secret is missing or incorrect"_s);
-    const QList<QByteArray> path = target.mid(base.size()).split('/');
+    const QList<QByteArray> path = target.mid(base.size()).split('?').first().split('/');
     const bool isPost = request.method == "POST";
     if (!target.startsWith(base))
         return fault(404, u"not_found"_s, named + u" is not an agent route"_s);
@@ -170,13 +180,10 @@ PlainResponse ControlPlane::respondTo(const PlainRequest &request)
     if (path == QList<QByteArray>{"jobs", "claim"} && isPost)
         return claim(request);
     const QUuid id(QString::fromLatin1(path.value(1)));
-    if (path.size() == 3 && path[0] == "jobs" && isPost && path[2] == "complete")
-        return complete(request, id);
-    if (path.size() == 3 && path[0] == "jobs" && isPost && path[2] == "write")
-        return record(request, id);
-    if (path.size() == 3 && path[0] == "jobs" && isPost &&
-        (path[2] == "renew" || path[2] == "release"))
-        return renewOrRelease(request, id, path[2] == "renew");
+    if (path.size() == 3 && path[0] == "jobs") {
+        if (const auto response = respondAboutJob(request, id, path[2]))
+            return *response;
+    }
     if (path.size() == 2 && path[0] == "wraps" && request.method == "GET")
         return wrap(request, id);
     if (path == QList<QByteArray>{"dek"} && isPost)
@@ -186,6 +193,24 @@ PlainResponse ControlPlane::respondTo(const PlainRequest &request)
     if (path == QList<QByteArray>{"secrets", "bulk"} && isPost)
         return bulk(request);
     return fault(404, u"not_found"_s, named + u" is not an agent route"_s);
+}
+
+std::optional<PlainResponse> ControlPlane::respondAboutJob(const PlainRequest &request,
+                                                           const QUuid &id, const QByteArray &verb)
+{
+    if (verb == "values" && request.method == "GET")
+        return values(request, id);
+    if (request.method != "POST")
+        return std::nullopt;
+    if (verb == "values")
+        return takeValues(request, id);
+    if (verb == "complete")
+        return complete(request, id);
+    if (verb == "write")
+        return record(request, id);
+    if (verb == "renew" || verb == "release")
+        return renewOrRelease(request, id, verb == "renew");
+    return std::nullopt;
 }
 
 PlainResponse ControlPlane::setKey(const PlainRequest &request)
@@ -229,6 +254,15 @@ PlainResponse ControlPlane::claim(const PlainRequest &request)
                                     {u"correlation_id"_s, core::toText(job.requestId)},
                                     {u"claim_id"_s, core::toText(job.claimId)},
                                     {u"claim_expires_at"_s, leaseEnd()}}};
+    if (job.type == "read"_L1 && claimBody.value(u"public_key"_s).isString()) {
+        job.dataKey = randomBytes(32);
+        const auto sealed =
+            crypto::sealEnvelope(decoded(claimBody, u"public_key"_s), secretFrom(job.dataKey));
+        if (!sealed)
+            return fault(400, u"invalid_field"_s,
+                         u"claim: public_key must be a 32-byte X25519 key"_s);
+        response.body.insert(u"data_key"_s, jsonOf(*sealed));
+    }
     if (job.earlierVersion)
         response.body.insert(u"earlier_write"_s, QJsonObject{{u"version"_s, *job.earlierVersion}});
     return response;
@@ -249,8 +283,12 @@ PlainResponse ControlPlane::record(const PlainRequest &request, const QUuid &id)
         job.isLost = true;
         return claimLost();
     }
-    job.recordedVersion = version.toString();
-    return {.status = 204};
+    const PlainResponse response = objectOf(request).value(u"return_values"_s).toBool()
+                                       ? values(request, id)
+                                       : PlainResponse{.status = 204};
+    if (response.status < 300)
+        job.recordedVersion = version.toString();
+    return response;
 }
 
 /// Returns whether the job is claimed and not yet completed. If the request has a claim ID, it must
@@ -281,6 +319,12 @@ PlainResponse ControlPlane::complete(const PlainRequest &request, const QUuid &i
     if (status != "succeeded"_L1 && status != "failed"_L1)
         return fault(400, u"invalid_field"_s,
                      u"complete: the status must be succeeded or failed"_s);
+    if (!body.value(u"values"_s).toArray().isEmpty()) {
+        if (status == "failed"_L1)
+            return fault(400, u"invalid_field"_s, u"complete: a failed job must not have values"_s);
+        if (const PlainResponse taken = takeValues(request, id); taken.status != 204)
+            return taken;
+    }
     found->second.status = status;
     found->second.error = body.value(u"error"_s).toString();
     found->second.versionAfter = body.value(u"version_after"_s).toString();
@@ -343,12 +387,53 @@ PlainResponse ControlPlane::wrap(const PlainRequest &request, const QUuid &id)
                      u"wraps: a value was fetched before the agent registered its key"_s);
     if (wrap.given.trick == Trick::Damaged)
         sealed->ciphertext[0] = static_cast<char>(sealed->ciphertext[0] ^ 1);
-    response.body.insert(
-        u"sealed"_s, QJsonObject{{u"algorithm"_s, crypto::sealedAlgorithm},
-                                 {u"ciphertext"_s, encoded(sealed->ciphertext)},
-                                 {u"nonce"_s, encoded(sealed->nonce)},
-                                 {u"ephemeral_public_key"_s, encoded(sealed->ephemeralPublicKey)}});
+    response.body.insert(u"sealed"_s, jsonOf(*sealed));
     return response;
+}
+
+PlainResponse ControlPlane::values(const PlainRequest &request, const QUuid &id)
+{
+    const auto found = m_jobs.find(id);
+    if (found == m_jobs.end() || request.header("x-claim-id").isEmpty() ||
+        !isLive(found->second, request))
+        return fault(409, u"claim_lost"_s,
+                     u"values: X-Claim-Id must identify an active job claim"_s);
+    const QJsonArray wraps = found->second.payload.value(u"wraps"_s).toArray();
+    const QUrlQuery query(QUrl::fromEncoded(request.target));
+    QJsonArray values;
+    for (qsizetype at = query.queryItemValue(u"offset"_s).toUInt(); at < wraps.size(); ++at) {
+        PlainResponse one = wrap(request, QUuid(wraps[at]["wrap_id"_L1].toString()));
+        if (one.status != 200)
+            return one;
+        values.append(one.body);
+    }
+    return {.body = {{u"values"_s, values}}};
+}
+
+PlainResponse ControlPlane::takeValues(const PlainRequest &request, const QUuid &id)
+{
+    const auto found = m_jobs.find(id);
+    if (found == m_jobs.end() || request.header("x-claim-id").isEmpty() ||
+        !isLive(found->second, request))
+        return fault(409, u"claim_lost"_s,
+                     u"values: X-Claim-Id must identify an active job claim"_s);
+    Job &job = found->second;
+    for (const QJsonValue &item : objectOf(request).value(u"values"_s).toArray()) {
+        const QString key = item["key_name"_L1].toString();
+        const QByteArray nonce = decoded(item.toObject(), u"nonce"_s);
+        const auto value = crypto::openDekEnvelope(
+            secretFrom(job.dataKey),
+            {.ciphertext = decoded(item.toObject(), u"ciphertext"_s), .nonce = nonce}, key);
+        if (!value)
+            return fault(
+                400, u"invalid_field"_s,
+                u"values: a value cannot be decrypted with the job's data key and its key name"_s);
+        if (m_nonces.contains(nonce))
+            return fault(400, u"invalid_field"_s, u"values: a nonce was used twice"_s);
+        m_nonces.insert(nonce);
+        job.posted[key] = bytesOf(*value);
+    }
+    return {.status = 204};
 }
 
 PlainResponse ControlPlane::dek()

@@ -34,6 +34,8 @@ struct Job
     QJsonObject payload = {};
     QUuid requestId = {};
     QUuid claimId = {};
+    /// Empty unless the claim of a read asked for one.
+    QByteArray dataKey = {};
     bool isClaimed = false;
     /// Whether the agent was notified that another agent holds the claim.
     bool isLost = false;
@@ -103,12 +105,18 @@ public:
 
 private:
     PlainResponse respondTo(const PlainRequest &request);
+    /// Returns nullopt if there is no such route.
+    std::optional<PlainResponse> respondAboutJob(const PlainRequest &request, const QUuid &id,
+                                                 const QByteArray &verb);
     PlainResponse setKey(const PlainRequest &request);
     PlainResponse claim(const PlainRequest &request);
     PlainResponse complete(const PlainRequest &request, const QUuid &id);
     PlainResponse record(const PlainRequest &request, const QUuid &id);
     PlainResponse renewOrRelease(const PlainRequest &request, const QUuid &id, bool renews);
     PlainResponse wrap(const PlainRequest &request, const QUuid &id);
+    PlainResponse values(const PlainRequest &request, const QUuid &id);
+    /// Decrypts and keeps the `values` in the body. Returns a 204 unless they are invalid.
+    PlainResponse takeValues(const PlainRequest &request, const QUuid &id);
     PlainResponse dek();
     PlainResponse post(const PlainRequest &request);
     PlainResponse bulk(const PlainRequest &request);

@@ -146,8 +146,8 @@ void addApiRoutes(handlers::Routes &routes, ServiceSet &set)
     addSecretPageRoutes(routes, set.secretPages, set.config.pagesUrl);
     addSecretHistoryRoutes(routes, set.unitOfWork);
     addPreviewRoutes(routes, set.unitOfWork);
-    addClaimRoutes(routes, set.jobQueue, set.idleAgents, set.queueWatch);
-    addJobResultRoutes(routes, set.jobQueue);
+    addClaimRoutes(routes, set.jobQueue, set.idleAgents, set.queueWatch, set.wrapExchange);
+    addJobResultRoutes(routes, set.jobQueue, set.wrapExchange);
     addAgentWrapRoutes(routes, set.wrapExchange);
     addDiscoveryRoutes(routes, set.unitOfWork);
     if (set.config.gitops.enabled) {

@@ -1,12 +1,13 @@
 // Transfer of secret values between server and agent (docs/agent-protocol.md).
 #include "server/agents/agent_calls.h"
 #include "server/agents/claim_header.h"
+#include "server/execution/agent_value_json.h"
 #include "server/execution/routes.h"
 #include "server/execution/wrap_exchange.h"
 #include "server/platform/rest/body_schema.h"
+#include "server/platform/rest/query_values.h"
 #include "server/platform/rest/routes.h"
 #include "shared/codec/json_writer.h"
-#include "shared/crypto/aes_gcm.h"
 
 namespace sb::handlers {
 
@@ -17,40 +18,22 @@ using codec::Strictness;
 
 namespace {
 
-QByteArray bytesOf(const std::optional<core::SecretBytes> &bytes)
-{
-    return bytes ? viewOf(*bytes).toByteArray() : QByteArray();
-}
-
-Response secretJson(JsonWriter &json, int status)
-{
-    Response response = Response::json(json.take(), status);
-    response.secretBody = true;
-    return response;
-}
-
 /// Checks all parts of the envelope and reports all errors at once.
 crypto::DekEnvelope envelopeFrom(const codec::JsonNode &node)
 {
     ObjectReader reader(node, Strictness::Lenient);
     const QString algorithm = reader.requiredText(u"algorithm");
-    const auto ciphertext = reader.base64(u"ciphertext");
-    const auto nonce = reader.base64(u"nonce");
-    const auto dekCiphertext = reader.base64(u"dek_ciphertext");
-    const auto keyId = reader.text(u"dek_kms_key_id");
     if (algorithm != crypto::dekAlgorithm)
         reader.fault(reader.pointerTo(u"algorithm"), u"must be aes-256-gcm"_s);
-    if (!ciphertext || ciphertext->size() < crypto::aesGcmTagBytes)
-        reader.fault(reader.pointerTo(u"ciphertext"), u"is missing or too short"_s);
-    if (!nonce || nonce->size() != crypto::aesGcmNonceBytes)
-        reader.fault(reader.pointerTo(u"nonce"), u"must be 12 bytes"_s);
-    if (!dekCiphertext || dekCiphertext->isEmpty())
+    crypto::DekEnvelope envelope = ciphertextFrom(reader);
+    const auto dekCiphertext = reader.base64(u"dek_ciphertext");
+    envelope.dekKmsKeyId = reader.text(u"dek_kms_key_id").value_or(QString());
+    if (dekCiphertext && !dekCiphertext->isEmpty())
+        envelope.dekCiphertext = viewOf(*dekCiphertext).toByteArray();
+    else
         reader.fault(reader.pointerTo(u"dek_ciphertext"), u"is required"_s);
     orRefuse(reader.finish());
-    return {.ciphertext = bytesOf(ciphertext),
-            .nonce = bytesOf(nonce),
-            .dekCiphertext = bytesOf(dekCiphertext),
-            .dekKmsKeyId = keyId.value_or(QString())};
+    return envelope;
 }
 
 services::PostedWrap postedFrom(const Request &request)
@@ -61,6 +44,7 @@ services::PostedWrap postedFrom(const Request &request)
     posted.requestId = reader.requiredUuid(u"request_id");
     posted.keyName = reader.requiredText(u"key_name");
     posted.value = reader.base64(u"value");
+    posted.type = valueTypeFrom(reader);
     const auto envelope = reader.object(u"envelope");
     orRefuse(reader.finish());
     if (posted.value.has_value() == envelope.has_value())
@@ -73,21 +57,38 @@ services::PostedWrap postedFrom(const Request &request)
     return posted;
 }
 
-void writeSealed(JsonWriter &json, const crypto::SealedEnvelope &sealed)
+void addJobValueRoutes(Routes &routes, const services::WrapExchange &exchange)
 {
-    json.key(u"sealed")
-        .beginObject()
-        .field(u"algorithm", crypto::sealedAlgorithm)
-        .base64(u"ciphertext", sealed.ciphertext)
-        .base64(u"nonce", sealed.nonce)
-        .base64(u"ephemeral_public_key", sealed.ephemeralPublicKey)
-        .endObject();
+    // As for a single wrap, HEAD consumes nothing.
+    Route withOffset = agentWork;
+    withOffset.query = {names::offset};
+    routes.get(paths::agentJobValues, withOffset, [&](const Request &request) -> Response {
+        const services::ClaimOfJob claim = claimOfJobIn(request);
+        if (request.method == http::Method::Head) {
+            orRefuse(exchange.probeAll(request.call, claim));
+            return {};
+        }
+        const int offset = orRefuse(wholeNumberQuery(request, names::offset)).value_or(0);
+        return respondWithValues(orRefuse(exchange.fetchAll(request.call, claim, offset)));
+    });
+
+    routes.post(paths::agentJobValues, agentWork, [&](const Request &request) {
+        const auto body = orRefuse(request.jsonObject());
+        ObjectReader reader(body.root(), Strictness::Lenient);
+        reader.require(u"values");
+        const auto values = valuesOfReadFrom(reader);
+        orRefuse(reader.finish());
+        orRefuse(exchange.postAll(request.call, claimOfJobIn(request), values));
+        return Response::noContent();
+    });
 }
 
 } // namespace
 
 void addAgentWrapRoutes(Routes &routes, const services::WrapExchange &exchange)
 {
+    addJobValueRoutes(routes, exchange);
+
     routes.post(paths::agentDek, agentWork, [&](const Request &request) {
         const auto key = orRefuse(exchange.issueDek(request.call));
         JsonWriter json;
@@ -124,20 +125,8 @@ void addAgentWrapRoutes(Routes &routes, const services::WrapExchange &exchange)
             orRefuse(exchange.probe(request.call, wrapId, claimId));
             return {};
         }
-        const auto fetched = orRefuse(exchange.fetch(request.call, wrapId, claimId));
         JsonWriter json;
-        json.beginObject()
-            .field(u"wrap_id", fetched.wrapId)
-            .field(u"request_id", fetched.requestId)
-            .field(u"key_name", fetched.keyName);
-        if (fetched.sealed)
-            writeSealed(json, *fetched.sealed);
-        else
-            json.base64(u"value", viewOf(fetched.value.value()));
-        json.field(u"byte_length", fetched.byteLength)
-            .field(u"content_hash", QString::fromLatin1(fetched.contentHash))
-            .field(u"algorithm", u"AES-256-GCM"_s)
-            .endObject();
+        writeFetched(json, orRefuse(exchange.fetch(request.call, wrapId, claimId)));
         return secretJson(json, 200);
     });
 }

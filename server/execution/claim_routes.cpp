@@ -2,6 +2,7 @@
 #include "server/agents/agent_calls.h"
 #include "server/agents/agent_report.h"
 #include "server/agents/claim_header.h"
+#include "server/execution/agent_value_json.h"
 #include "server/execution/idle_agents.h"
 #include "server/execution/job_queue.h"
 #include "server/execution/queue_watch.h"
@@ -18,7 +19,8 @@ using codec::TimeFormat;
 
 namespace {
 
-QByteArray claimJson(const api::Job &job)
+QByteArray claimJson(const api::Job &job, const services::WrapExchange &exchange,
+                     const QByteArray &publicKey)
 {
     JsonWriter json;
     json.beginObject()
@@ -34,6 +36,7 @@ QByteArray claimJson(const api::Job &job)
             .field(u"version", *job.writeVersion)
             .fieldIfPresent(u"mark", job.writeMark.value_or(QString()))
             .endObject();
+    writeDataKey(json, exchange, job, publicKey);
     json.endObject();
     return json.take();
 }
@@ -41,17 +44,20 @@ QByteArray claimJson(const api::Job &job)
 } // namespace
 
 void addClaimRoutes(Routes &routes, const services::JobQueue &jobs,
-                    services::IdleAgents &idleAgents, services::QueueWatch &queueWatch)
+                    services::IdleAgents &idleAgents, services::QueueWatch &queueWatch,
+                    const services::WrapExchange &exchange)
 {
     routes.post(paths::agentClaim, agentPoll, [&](const Request &request) {
         services::ClaimFilter filter;
+        QByteArray publicKey;
         readOptionalBody(request, Strictness::Lenient, [&](ObjectReader &body) {
             filter.stores = storesFrom(body);
             filter.abilities = abilitiesFrom(body);
+            publicKey = publicKeyOfClaimFrom(body);
         });
         const auto job = orRefuse(jobs.claim(request.call, filter));
         if (job)
-            return Response::json(claimJson(*job));
+            return Response::json(claimJson(*job, exchange, publicKey));
         Response idle = Response::noContent();
         idle.wait = {.timeout = waitPreferenceOf(request),
                      .mayHaveResult = [&queueWatch, agentId = request.call.actor.id] {

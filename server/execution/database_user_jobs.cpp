@@ -66,8 +66,7 @@ Result<MaybeAudited<bool>> recordNewUser(Transaction &tx, const api::Job &job,
              .leadSeconds = domain::removalLeadSeconds(lease.seconds, otherUsers)});
     storage::jobs::markUsed(tx, job.id);
     // Discard any values from an earlier claim, since they belong to a different database user.
-    for (const QString &key : api::databaseUserKeys())
-        (void)storage::wraps::supersede(tx, requestId, key);
+    storage::wraps::supersede(tx, requestId, api::databaseUserKeys());
     return MaybeAudited<bool>{
         .value = true,
         .events = {databaseUserEvent(tx, u"database_user.create"_s, access.id,

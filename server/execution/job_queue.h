@@ -9,6 +9,7 @@
 #include "server/requests/request_transitions.h"
 #include "shared/api/job.h"
 
+#include <functional>
 #include <optional>
 
 #include <QUuid>
@@ -90,6 +91,11 @@ struct ReportedLease
     QString issuer = {};
 };
 
+/// Work that shares the transaction of a call about a job, which is locked by then. Returns its
+/// audit events. An error undoes the whole call.
+using JobStep =
+    std::function<core::Result<std::vector<AuditEvent>>(storage::Transaction &, const api::Job &)>;
+
 class JobQueue
 {
 public:
@@ -111,10 +117,11 @@ public:
 
     /// Records the version that the agent read, before the agent writes. Later claims of the job
     /// receive this version. Returns ClaimLost if the caller no longer holds the claim, in which
-    /// case the agent must not write.
+    /// case the agent must not write. `next` runs only if the version was recorded.
     [[nodiscard]] core::Result<void> recordWrite(const domain::CallContext &call,
                                                  const QUuid &jobId, const QUuid &claimId,
-                                                 const storage::WriteRecord &record) const;
+                                                 const storage::WriteRecord &record,
+                                                 const JobStep &next = {}) const;
 
     /// Records the database user that a read job has created, or the lease that a revoke job has
     /// found. Once a user is recorded, the server is responsible for removing it, so repeating the
@@ -133,9 +140,10 @@ public:
 
     /// Ends the job and its request. The last claimer may complete the job even after its lease has
     /// expired, unless another agent has claimed it. A repeated call by the same agent changes
-    /// nothing. Returns NotFound or ClaimLost.
+    /// nothing. Returns NotFound or ClaimLost. `first` runs only if the job hasn't ended yet.
     [[nodiscard]] core::Result<void> complete(const domain::CallContext &call, const QUuid &jobId,
-                                              const JobOutcome &outcome) const;
+                                              const JobOutcome &outcome,
+                                              const JobStep &first = {}) const;
 
     /// Requeues or fails every job with an expired lease, each in its own transaction. Returns
     /// their number.

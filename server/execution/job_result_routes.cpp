@@ -1,6 +1,7 @@
 // Calls with which an agent reports what it does with a job (docs/agent-protocol.md).
 #include "server/agents/agent_calls.h"
 #include "server/agents/claim_header.h"
+#include "server/execution/agent_value_json.h"
 #include "server/execution/job_queue.h"
 #include "server/execution/routes.h"
 #include "server/inventory/discovery_limits.h"
@@ -49,10 +50,9 @@ std::optional<domain::SecretState> stateAt(ObjectReader &outer, QStringView memb
     return state;
 }
 
-services::JobOutcome outcomeFrom(const Request &request)
+/// Reads the rest of the body, and finishes `reader`.
+services::JobOutcome outcomeFrom(ObjectReader &reader)
 {
-    const auto body = orRefuse(request.jsonObject());
-    ObjectReader reader(body.root(), Strictness::Lenient);
     const QString status = reader.requiredText(u"status");
     services::JobOutcome outcome{.succeeded = status == "succeeded"_L1,
                                  .error = reader.text(u"error").value_or(QString()),
@@ -104,10 +104,10 @@ services::ReportedLease reportedLeaseFrom(const Request &request)
 
 } // namespace
 
-void addJobResultRoutes(Routes &routes, const services::JobQueue &jobs)
+void addJobResultRoutes(Routes &routes, const services::JobQueue &jobs,
+                        const services::WrapExchange &exchange)
 {
     routes.post(paths::agentJobWrite, agentWork, [&](const Request &request) {
-        const QUuid jobId = orRefuse(request.pathUuid(u"job_id"));
         const auto body = orRefuse(request.jsonObject());
         ObjectReader reader(body.root(), Strictness::Lenient);
         const storage::WriteRecord record{.version = reader.text(u"version").value_or(QString()),
@@ -120,9 +120,13 @@ void addJobResultRoutes(Routes &routes, const services::JobQueue &jobs)
                 reader.fault(reader.pointerTo(member),
                              u"must be at most 200 characters, with no control characters"_s);
         }
+        const bool returnsValues = reader.boolean(u"return_values").value_or(false);
         orRefuse(reader.finish());
-        orRefuse(
-            jobs.recordWrite(request.call, jobId, orRefuse(requiredClaimIdOf(request)), record));
+        const services::ClaimOfJob claim = claimOfJobIn(request);
+        if (returnsValues)
+            return respondWithValues(
+                orRefuse(exchange.recordWriteAndFetch(jobs, request.call, claim, record)));
+        orRefuse(jobs.recordWrite(request.call, claim.jobId, claim.claimId, record));
         return Response::noContent();
     });
 
@@ -136,9 +140,17 @@ void addJobResultRoutes(Routes &routes, const services::JobQueue &jobs)
 
     routes.post(paths::agentJobComplete, agentWork, [&](const Request &request) {
         const QUuid jobId = orRefuse(request.pathUuid(u"job_id"));
-        services::JobOutcome outcome = outcomeFrom(request);
+        const auto body = orRefuse(request.jsonObject());
+        ObjectReader reader(body.root(), Strictness::Lenient);
+        const auto values = valuesOfReadFrom(reader);
+        services::JobOutcome outcome = outcomeFrom(reader);
         outcome.claimId = orRefuse(claimIdOf(request));
-        orRefuse(jobs.complete(request.call, jobId, outcome));
+        if (!values.empty() && !outcome.succeeded)
+            http::refuse(core::ErrorCode::InvalidField, u"must be omitted if the job failed"_s,
+                         u"/values"_s);
+        orRefuse(values.empty() ? jobs.complete(request.call, jobId, outcome)
+                                : exchange.postAndComplete(jobs, request.call,
+                                                           claimOfJobIn(request), values, outcome));
         return Response::noContent();
     });
 }

@@ -147,10 +147,27 @@ AuditEvent transitionEventOf(const api::Job &job, RequestStatus to,
     return event;
 }
 
+AuditEvent completionEventOf(const api::Job &job, const JobOutcome &outcome)
+{
+    AuditEvent event =
+        eventFor(job, u"job.complete"_s,
+                 {{u"job_status"_s, outcome.succeeded ? u"succeeded"_s : u"failed"_s}});
+    const auto addMetadata = [&](const QString &member, const QString &text) {
+        if (outcome.succeeded && !text.isEmpty())
+            event.metadata.insert(member, text);
+    };
+    addMetadata(u"note"_s, outcome.note);
+    addMetadata(u"version_before"_s, outcome.versionBefore);
+    addMetadata(u"version_after"_s, outcome.versionAfter);
+    event.status = outcome.succeeded ? AuditStatus::Success : AuditStatus::Failure;
+    return event;
+}
+
 } // namespace
 
 Result<void> JobQueue::recordWrite(const domain::CallContext &call, const QUuid &jobId,
-                                   const QUuid &claimId, const storage::WriteRecord &record) const
+                                   const QUuid &claimId, const storage::WriteRecord &record,
+                                   const JobStep &next) const
 {
     // A refusal is returned as a value instead of an error, so that the transaction still commits
     // what the agent found out about the secret.
@@ -182,8 +199,11 @@ Result<void> JobQueue::recordWrite(const domain::CallContext &call, const QUuid 
                                     std::move(events));
         }
         }
-        return Audited<QString>(
-            QString(), eventFor(*job, u"job.write"_s, {{u"version_before"_s, record.version}}));
+        auto events = next ? next(tx, *job) : std::vector<AuditEvent>();
+        if (!events)
+            return failure(events);
+        events->push_back(eventFor(*job, u"job.write"_s, {{u"version_before"_s, record.version}}));
+        return Audited<QString>(QString(), std::move(*events));
     });
     if (!refusal)
         return failure(refusal);
@@ -209,7 +229,7 @@ Result<void> JobQueue::recordDatabaseUser(const domain::CallContext &call, const
 }
 
 Result<void> JobQueue::complete(const domain::CallContext &call, const QUuid &jobId,
-                                const JobOutcome &outcome) const
+                                const JobOutcome &outcome, const JobStep &first) const
 {
     const auto completed =
         m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
@@ -221,6 +241,10 @@ Result<void> JobQueue::complete(const domain::CallContext &call, const QUuid &jo
             // removed, so it's too late to complete the job.
             if (job.status == JobStatus::Queued && isDatabaseUserRead(job))
                 return claimLost(job, u"job.complete"_s);
+            auto events =
+                first && domain::isLive(job.status) ? first(tx, job) : std::vector<AuditEvent>();
+            if (!events)
+                return failure(events);
             const JobOutcome believed =
                 verifiedOutcome(job, withDatabaseUserChecked(tx, job, outcome));
             const auto may = domain::checkMayComplete(job, call.actor.id, outcome.claimId,
@@ -234,19 +258,9 @@ Result<void> JobQueue::complete(const domain::CallContext &call, const QUuid &jo
             auto ended = end(tx, job, believed);
             if (!ended)
                 return failure(ended);
-            AuditEvent event =
-                eventFor(job, u"job.complete"_s,
-                         {{u"job_status"_s, believed.succeeded ? u"succeeded"_s : u"failed"_s}});
-            const auto addMetadata = [&](const QString &member, const QString &text) {
-                if (believed.succeeded && !text.isEmpty())
-                    event.metadata.insert(member, text);
-            };
-            addMetadata(u"note"_s, believed.note);
-            addMetadata(u"version_before"_s, believed.versionBefore);
-            addMetadata(u"version_after"_s, believed.versionAfter);
-            event.status = believed.succeeded ? AuditStatus::Success : AuditStatus::Failure;
-            ended->insert(ended->begin(), std::move(event));
-            return MaybeAudited<bool>{.value = true, .events = std::move(*ended)};
+            events->push_back(completionEventOf(job, believed));
+            events->append_range(std::move(*ended));
+            return MaybeAudited<bool>{.value = true, .events = std::move(*events)};
         });
     return completed ? Result<void>() : Result<void>(failure(completed));
 }

@@ -1,8 +1,9 @@
-// Exchange of secret values with agents (docs/agent-protocol.md): fetch the values of a patch, get
-// data keys, and post the values of a read.
+// Exchange of secret values with agents (docs/agent-protocol.md): hands out the values of a patch,
+// and stores the values of a read. Both work for one value, or for all values of a job at once.
 #pragma once
 
 #include "server/agents/job_repository.h"
+#include "server/execution/job_queue.h"
 #include "server/platform/crypto/kms.h"
 #include "server/platform/transactions/fingerprint_key.h"
 #include "server/platform/transactions/unit_of_work.h"
@@ -11,6 +12,8 @@
 #include "shared/crypto/sealed_envelope.h"
 
 #include <optional>
+#include <span>
+#include <vector>
 
 #include <QUuid>
 
@@ -37,8 +40,24 @@ struct PostedWrap
     /// Exactly one of the two is set.
     std::optional<core::SecretBytes> value = {};
     std::optional<crypto::DekEnvelope> envelope = {};
+    std::optional<api::ValueType> type = {};
     /// Value of the X-Claim-Id header, if sent.
     std::optional<QUuid> claimId = {};
+};
+
+/// One claim of a job, as the caller names it.
+struct ClaimOfJob
+{
+    QUuid jobId = {};
+    QUuid claimId = {};
+};
+
+/// A value of a read, encrypted with the data key of its claim.
+struct ValueOfRead
+{
+    QString keyName = {};
+    crypto::DekEnvelope envelope = {};
+    std::optional<api::ValueType> type = {};
 };
 
 struct StoredWrap
@@ -78,30 +97,49 @@ public:
     [[nodiscard]] core::Result<StoredWrap> post(const domain::CallContext &call,
                                                 const PostedWrap &posted) const;
 
+    /// Like `fetch`, for all of a patch's values after the first `offset`. Returns at most 2 MiB.
+    /// Fails with NotFound, ClaimLost, WrongState, WrapConsumed or WrapExpired.
+    [[nodiscard]] core::Result<std::vector<FetchedWrap>>
+    fetchAll(const domain::CallContext &call, const ClaimOfJob &claim, int offset) const;
+
+    /// Returns the error that `fetchAll` would return for the claim, without changing anything.
+    [[nodiscard]] core::Result<void> probeAll(const domain::CallContext &call,
+                                              const ClaimOfJob &claim) const;
+
+    /// JobQueue::recordWrite and `fetchAll` in one transaction.
+    [[nodiscard]] core::Result<std::vector<FetchedWrap>>
+    recordWriteAndFetch(const JobQueue &jobs, const domain::CallContext &call,
+                        const ClaimOfJob &claim, const storage::WriteRecord &record) const;
+
+    /// Returns the data key for the values of a claimed read, sealed to `publicKey`. Needs neither
+    /// the database nor the KMS. Returns InvalidValue for an unusable public key.
+    [[nodiscard]] core::Result<crypto::SealedEnvelope>
+    sealedDataKey(const QUuid &claimId, const QByteArray &publicKey) const;
+
+    /// Like `post`, for several values. Stores all of them or none.
+    [[nodiscard]] core::Result<void> postAll(const domain::CallContext &call,
+                                             const ClaimOfJob &claim,
+                                             std::span<const ValueOfRead> values) const;
+
+    /// `postAll` and JobQueue::complete in one transaction. A repeated call changes nothing.
+    [[nodiscard]] core::Result<void>
+    postAndComplete(const JobQueue &jobs, const domain::CallContext &call, const ClaimOfJob &claim,
+                    std::span<const ValueOfRead> values, const JobOutcome &outcome) const;
+
 private:
-    using Lock = storage::jobs::Lock;
+    /// Values for an agent, with one audit event each.
+    using HandedOut = Audited<std::vector<FetchedWrap>>;
 
-    struct Claimed
-    {
-        api::Job job = {};
-        domain::SecretWrap wrap = {};
-        domain::FetchKind kind = domain::FetchKind::First;
-    };
-
-    [[nodiscard]] core::Result<Claimed>
-    fetchable(storage::Transaction &tx, const domain::CallContext &call, const QUuid &wrapId,
-              const std::optional<QUuid> &claimId, Lock lock) const;
-    [[nodiscard]] core::Result<FetchedWrap> open(storage::Transaction &tx, const QUuid &agentId,
-                                                 const domain::SecretWrap &wrap) const;
+    /// The caller must have locked the job and the wraps.
+    [[nodiscard]] core::Result<HandedOut> handOut(storage::Transaction &tx, const api::Job &job,
+                                                  const std::optional<QUuid> &claimId,
+                                                  std::span<const domain::SecretWrap> wraps) const;
     [[nodiscard]] core::Result<core::SecretBytes>
     openPosted(storage::Transaction &tx, const QUuid &agentId, const PostedWrap &posted) const;
-    [[nodiscard]] core::Result<void> checkKey(storage::Transaction &tx,
-                                              const domain::AccessRequest &request,
-                                              const QString &keyName) const;
-    [[nodiscard]] core::Result<StoredWrap> store(storage::Transaction &tx,
-                                                 const domain::AccessRequest &request,
-                                                 const QString &keyName,
-                                                 const core::SecretBytes &value) const;
+    /// The caller must have locked the job and its request.
+    [[nodiscard]] core::Result<std::vector<AuditEvent>>
+    receive(storage::Transaction &tx, const domain::CallContext &call, const api::Job &job,
+            const QUuid &claimId, std::span<const ValueOfRead> values) const;
 
     const UnitOfWork &m_unitOfWork;
     crypto::Kms &m_kms;

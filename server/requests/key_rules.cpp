@@ -4,6 +4,7 @@
 #include "server/platform/common/visible_text.h"
 #include "server/requests/values/database_user_rules.h"
 #include "shared/api/store_rules.h"
+#include "shared/contract/read_key_names.h"
 #include "shared/core/json_pointer.h"
 #include "shared/core/wording.h"
 
@@ -18,7 +19,6 @@ namespace sb::domain {
 namespace {
 
 constexpr qsizetype maxKeyCharacters = 253;
-constexpr qsizetype maxPostedKeyBytes = 1024;
 constexpr qsizetype maxKeyBytesOfRequest = 16 * 1024;
 
 core::Failure refuse(const QString &why, const QString &pointer)
@@ -48,13 +48,8 @@ core::Result<void> checkKeyName(const QString &name, const QString &pointer)
 
 core::Result<void> checkPostedKeyName(const QString &name)
 {
-    const QString pointer = u"/key_name"_s;
-    if (name.isEmpty())
-        return refuse(u"Key names cannot be empty."_s, pointer);
-    if (name.toUtf8().size() > maxPostedKeyBytes)
-        return refuse(u"Key names must be at most 1,024 bytes."_s, pointer);
-    if (name.contains(QChar(0)))
-        return refuse(u"Key names cannot contain U+0000."_s, pointer);
+    if (const QString why = contract::whyKeyIsUnreadable(name); !why.isEmpty())
+        return refuse(why, u"/key_name"_s);
     return {};
 }
 

@@ -22,6 +22,8 @@ namespace routes = contract::routes;
 namespace {
 
 constexpr std::chrono::seconds shortCall(10);
+/// For calls with values, which can be large and have to wait for the key service.
+constexpr std::chrono::seconds valueCall(30);
 /// Discovery reports get a longer timeout, because they can have tens of thousands of rows and take
 /// up many MiB.
 constexpr std::chrono::seconds bulkCall(60);
@@ -54,6 +56,26 @@ std::chrono::milliseconds leaseLeft(const HttpResponse &response, core::Timestam
     return std::max(left - std::chrono::seconds(1), std::chrono::milliseconds(0));
 }
 
+std::optional<crypto::SealedEnvelope> sealedAt(ObjectReader &outer, QStringView member)
+{
+    const auto node = outer.object(member);
+    if (!node)
+        return std::nullopt;
+    ObjectReader reader(*node, Strictness::Lenient);
+    const QString algorithm = reader.requiredText(u"algorithm");
+    const auto ciphertext = reader.base64(u"ciphertext");
+    const auto nonce = reader.base64(u"nonce");
+    const auto ephemeral = reader.base64(u"ephemeral_public_key");
+    if (!reader.finish() || algorithm != crypto::sealedAlgorithm || !ciphertext || !nonce ||
+        !ephemeral) {
+        outer.fault(outer.pointerTo(member), u"must be an x25519-hkdf-aes-gcm envelope"_s);
+        return std::nullopt;
+    }
+    return crypto::SealedEnvelope{.ciphertext = bytesOf(ciphertext),
+                                  .nonce = bytesOf(nonce),
+                                  .ephemeralPublicKey = bytesOf(ephemeral)};
+}
+
 ApiResult<std::optional<std::chrono::seconds>> nextBeat(const HttpResponse &response)
 {
     const auto body = JsonDocument::parseObject(response.text());
@@ -79,6 +101,7 @@ ApiResult<std::optional<ClaimedJob>> claimedJob(const HttpResponse &response)
     const auto payload = reader.object(u"payload");
     job.correlationId = reader.uuid(u"correlation_id").value_or(QUuid());
     const auto expiresAt = reader.time(u"claim_expires_at");
+    job.dataKey = sealedAt(reader, u"data_key");
     if (const auto earlier = reader.object(u"earlier_write")) {
         ObjectReader members(*earlier, Strictness::Lenient);
         job.earlierWrite = EarlierWrite{.version = members.text(u"version").value_or(QString()),
@@ -118,58 +141,28 @@ ApiResult<std::chrono::milliseconds> renewedLease(const HttpResponse &response)
     return expiresAt ? leaseLeft(response, *expiresAt) : std::chrono::milliseconds(unknownLease);
 }
 
-ApiResult<IssuedDek> issuedDek(const HttpResponse &response)
+ApiResult<std::vector<FetchedWrap>> fetchedValues(const HttpResponse &response)
 {
     const auto body = JsonDocument::parseObject(response.text());
     if (!body)
         return malformedWithDetails(response, body.error());
-    ObjectReader reader(body->root(), Strictness::Lenient);
-    const QString algorithm = reader.requiredText(u"algorithm");
-    auto plaintext = reader.base64(u"plaintext");
-    const auto ciphertext = reader.base64(u"ciphertext");
-    const auto keyId = reader.text(u"kms_key_id");
-    if (algorithm != crypto::dekAlgorithm || !plaintext || plaintext->size() != 32 || !ciphertext)
-        reader.fault(u"/plaintext"_s, u"must be a 32-byte key, along with its encrypted form"_s);
-    if (const auto read = reader.finish(); !read)
+    ObjectReader outer(body->root(), Strictness::Lenient);
+    outer.require(u"values");
+    const auto values = outer.array(u"values");
+    if (const auto read = outer.finish(); !read)
         return malformedWithDetails(response, read.error());
-    return IssuedDek{.plaintext = std::move(*plaintext),
-                     .ciphertext = bytesOf(ciphertext),
-                     .kmsKeyId = keyId.value_or(QString())};
-}
-
-std::optional<crypto::SealedEnvelope> sealedFrom(const codec::JsonNode &node, ObjectReader &outer)
-{
-    ObjectReader reader(node, Strictness::Lenient);
-    const QString algorithm = reader.requiredText(u"algorithm");
-    const auto ciphertext = reader.base64(u"ciphertext");
-    const auto nonce = reader.base64(u"nonce");
-    const auto ephemeral = reader.base64(u"ephemeral_public_key");
-    if (!reader.finish() || algorithm != crypto::sealedAlgorithm || !ciphertext || !nonce ||
-        !ephemeral) {
-        outer.fault(u"/sealed"_s, u"must be an x25519-hkdf-aes-gcm envelope"_s);
-        return std::nullopt;
+    std::vector<FetchedWrap> wraps;
+    for (const codec::JsonNode &value : values.value().elements()) {
+        ObjectReader reader(value, Strictness::Lenient);
+        wraps.push_back({.wrapId = reader.requiredUuid(u"wrap_id"),
+                         .keyName = reader.text(u"key_name").value_or(QString()),
+                         .value = reader.base64(u"value"),
+                         .sealed = sealedAt(reader, u"sealed"),
+                         .contentHash = reader.requiredText(u"content_hash").toLatin1()});
+        if (const auto read = reader.finish(); !read)
+            return malformedWithDetails(response, read.error());
     }
-    return crypto::SealedEnvelope{.ciphertext = bytesOf(ciphertext),
-                                  .nonce = bytesOf(nonce),
-                                  .ephemeralPublicKey = bytesOf(ephemeral)};
-}
-
-ApiResult<FetchedWrap> fetchedWrap(const HttpResponse &response)
-{
-    const auto body = JsonDocument::parseObject(response.text());
-    if (!body)
-        return malformedWithDetails(response, body.error());
-    ObjectReader reader(body->root(), Strictness::Lenient);
-    FetchedWrap wrap;
-    wrap.wrapId = reader.requiredUuid(u"wrap_id");
-    wrap.keyName = reader.text(u"key_name").value_or(QString());
-    wrap.value = reader.base64(u"value");
-    if (const auto sealed = reader.object(u"sealed"))
-        wrap.sealed = sealedFrom(*sealed, reader);
-    wrap.contentHash = reader.requiredText(u"content_hash").toLatin1();
-    if (const auto read = reader.finish(); !read)
-        return malformedWithDetails(response, read.error());
-    return wrap;
+    return wraps;
 }
 
 /// What this client can do beyond the first version of the protocol.
@@ -210,23 +203,21 @@ void writeState(JsonWriter &json, QStringView member, const std::optional<Secret
     json.endObject();
 }
 
-QByteArray envelopeJson(const QUuid &requestId, const QString &keyName,
-                        const crypto::DekEnvelope &envelope)
+QByteArray writeJson(const WriteRecord &record, bool returnsValues)
 {
     JsonWriter json;
     json.beginObject()
-        .field(u"request_id", requestId)
-        .field(u"key_name", keyName)
-        .key(u"envelope")
-        .beginObject()
-        .field(u"algorithm", crypto::dekAlgorithm)
-        .base64(u"ciphertext", envelope.ciphertext)
-        .base64(u"nonce", envelope.nonce)
-        .base64(u"dek_ciphertext", envelope.dekCiphertext)
-        .fieldIfPresent(u"dek_kms_key_id", envelope.dekKmsKeyId)
-        .endObject()
-        .endObject();
-    return json.take();
+        .field(u"version", record.version)
+        .field(u"exists", record.exists)
+        .fieldIfPresent(u"mark", record.mark);
+    if (returnsValues)
+        json.field(u"return_values", true);
+    return json.endObject().take();
+}
+
+void writeValues(JsonWriter &json, const QByteArrayList &values)
+{
+    json.key(u"values").raw("[" + values.join(',') + "]");
 }
 
 } // namespace
@@ -339,6 +330,8 @@ void AgentApi::claim(std::chrono::seconds wait,
     if (stores) {
         json.beginObject();
         writeStores(json, *stores);
+        if (!m_publicKey.isEmpty())
+            json.base64(u"public_key", m_publicKey);
         json.field(u"abilities", m_abilities).endObject();
     }
     send<std::optional<ClaimedJob>>(
@@ -364,18 +357,36 @@ void AgentApi::renew(const JobClaim &claim, QObject *context,
 void AgentApi::recordWrite(const JobClaim &claim, const WriteRecord &record, QObject *context,
                            ApiCallback<void> callback) const
 {
-    JsonWriter json;
-    json.beginObject()
-        .field(u"version", record.version)
-        .field(u"exists", record.exists)
-        .fieldIfPresent(u"mark", record.mark)
-        .endObject();
     send<void>({.method = "POST"_ba,
                 .path = contract::pathOf(routes::agentJobWrite, m_agentId, claim.jobId),
                 .headers = headersFor(claim),
-                .body = json.take(),
+                .body = writeJson(record, false),
                 .timeout = shortCall},
                context, std::move(callback), noContent);
+}
+
+void AgentApi::recordWriteAndGetValues(const JobClaim &claim, const WriteRecord &record,
+                                       QObject *context,
+                                       ApiCallback<std::vector<FetchedWrap>> callback) const
+{
+    send<std::vector<FetchedWrap>>(
+        {.method = "POST"_ba,
+         .path = contract::pathOf(routes::agentJobWrite, m_agentId, claim.jobId),
+         .headers = headersFor(claim),
+         .body = writeJson(record, true),
+         .timeout = valueCall},
+        context, std::move(callback), fetchedValues);
+}
+
+void AgentApi::getValues(const JobClaim &claim, qsizetype offset, QObject *context,
+                         ApiCallback<std::vector<FetchedWrap>> callback) const
+{
+    QString path = contract::pathOf(routes::agentJobValues, m_agentId, claim.jobId);
+    if (offset > 0)
+        path += u"?%1=%2"_s.arg(contract::query_names::offset).arg(offset);
+    send<std::vector<FetchedWrap>>(
+        {.path = path, .headers = headersFor(claim), .timeout = valueCall}, context,
+        std::move(callback), fetchedValues);
 }
 
 void AgentApi::recordDatabaseUser(const JobClaim &claim, const LeaseRecord &record,
@@ -432,33 +443,40 @@ void AgentApi::complete(const JobClaim &claim, const JobReport &report, QObject 
     writeState(json, u"secret", report.secret);
     if (report.unchangedKeys)
         json.field(u"unchanged_keys", *report.unchangedKeys);
+    if (!report.values.isEmpty())
+        writeValues(json, report.values);
     json.endObject();
     send<void>({.method = "POST"_ba,
                 .path = contract::pathOf(routes::agentJobComplete, m_agentId, claim.jobId),
                 .headers = headersFor(claim),
                 .body = json.take(),
-                .timeout = shortCall},
+                .timeout = report.values.isEmpty() ? shortCall : valueCall},
                context, std::move(callback), noContent);
 }
 
-void AgentApi::issueDek(const JobClaim &claim, QObject *context,
-                        ApiCallback<IssuedDek> callback) const
+void AgentApi::postValues(const JobClaim &claim, const QByteArrayList &values, QObject *context,
+                          ApiCallback<void> callback) const
 {
-    send<IssuedDek>({.method = "POST"_ba,
-                     .path = contract::pathOf(routes::agentDek, m_agentId),
-                     .headers = headersFor(claim)},
-                    context, std::move(callback), issuedDek);
-}
-
-void AgentApi::postWrap(const JobClaim &claim, const QUuid &requestId, const QString &keyName,
-                        const crypto::DekEnvelope &envelope, QObject *context,
-                        ApiCallback<void> callback) const
-{
+    JsonWriter json;
+    writeValues(json.beginObject(), values);
     send<void>({.method = "POST"_ba,
-                .path = contract::pathOf(routes::agentWraps, m_agentId),
+                .path = contract::pathOf(routes::agentJobValues, m_agentId, claim.jobId),
                 .headers = headersFor(claim),
-                .body = envelopeJson(requestId, keyName, envelope)},
+                .body = json.endObject().take(),
+                .timeout = valueCall},
                context, std::move(callback), noContent);
+}
+
+QByteArray AgentApi::valueJson(const ValueOfRead &value)
+{
+    JsonWriter json;
+    json.beginObject()
+        .field(u"key_name", value.keyName)
+        .base64(u"ciphertext", value.envelope.ciphertext)
+        .base64(u"nonce", value.envelope.nonce);
+    if (value.type)
+        json.field(u"type", api::toName(*value.type));
+    return json.endObject().take();
 }
 
 QByteArray AgentApi::seenSecretJson(const SeenSecret &secret)
@@ -496,14 +514,6 @@ void AgentApi::postSecrets(const JobClaim &claim, const SeenSecrets &seen, QObje
                 .body = json.take(),
                 .timeout = bulkCall},
                context, std::move(callback), noContent);
-}
-
-void AgentApi::getWrap(const JobClaim &claim, const QUuid &wrapId, QObject *context,
-                       ApiCallback<FetchedWrap> callback) const
-{
-    send<FetchedWrap>({.path = contract::pathOf(routes::agentWrap, m_agentId, wrapId),
-                       .headers = headersFor(claim)},
-                      context, std::move(callback), fetchedWrap);
 }
 
 } // namespace sb::client

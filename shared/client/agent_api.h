@@ -2,6 +2,7 @@
 // retries: only the caller can judge whether a retry is safe.
 #pragma once
 
+#include "shared/api/value_type.h"
 #include "shared/client/api_channel.h"
 #include "shared/core/timestamp.h"
 #include "shared/crypto/dek_envelope.h"
@@ -100,6 +101,14 @@ struct SecretState
     std::optional<core::Timestamp> expiresAt = {};
 };
 
+/// A value that a job has read, encrypted with the job's data key.
+struct ValueOfRead
+{
+    QString keyName = {};
+    crypto::DekEnvelope envelope = {};
+    std::optional<api::ValueType> type = {};
+};
+
 struct JobReport
 {
     bool succeeded = false;
@@ -119,6 +128,8 @@ struct JobReport
     std::optional<QStringList> unchangedKeys = {};
     /// Set for a patch that was executed under a signed order.
     QByteArray receipt = {};
+    /// For a successful read. Each item is an output of AgentApi::valueJson.
+    QByteArrayList values = {};
 };
 
 /// Why the agent is releasing a job.
@@ -129,14 +140,6 @@ struct JobRelease
     QString storeTrouble = {};
     /// True if none of the job's writes took effect.
     bool wroteNothing = false;
-};
-
-struct IssuedDek
-{
-    /// 32 bytes.
-    core::SecretBytes plaintext = {};
-    QByteArray ciphertext = {};
-    QString kmsKeyId = {};
 };
 
 struct FetchedWrap
@@ -194,6 +197,9 @@ public:
     /// Adds an ability to report in later heartbeats and claims.
     void addAbility(const QString &ability) { m_abilities.append(ability); }
 
+    /// Makes later claims ask for the data key of each read, sealed to this key.
+    void setPublicKey(const QByteArray &key) { m_publicKey = key; }
+
     /// Enrolls a new agent, registering the SHA-256 (in hex) of its secret. Returns the agent's ID.
     /// It's safe to repeat the call with the same secret.
     static void enroll(HttpClient &client, const QUrl &server, const core::SecretBytes &token,
@@ -218,6 +224,12 @@ public:
     /// this call succeeds.
     void recordWrite(const JobClaim &claim, const WriteRecord &record, QObject *context,
                      ApiCallback<void> callback) const;
+    /// Like `recordWrite`, but also returns what `getValues` would from the start.
+    void recordWriteAndGetValues(const JobClaim &claim, const WriteRecord &record, QObject *context,
+                                 ApiCallback<std::vector<FetchedWrap>> callback) const;
+    /// Returns a patch's values after the first `offset`, or as many as fit into a response.
+    void getValues(const JobClaim &claim, qsizetype offset, QObject *context,
+                   ApiCallback<std::vector<FetchedWrap>> callback) const;
     /// Records the database user that a read job created, or the lease that a revoke job found. The
     /// agent must not post the values or continue with the revoke unless this call succeeds.
     void recordDatabaseUser(const JobClaim &claim, const LeaseRecord &record, QObject *context,
@@ -226,16 +238,14 @@ public:
                  ApiCallback<void> callback) const;
     void complete(const JobClaim &claim, const JobReport &report, QObject *context,
                   ApiCallback<void> callback) const;
-    void issueDek(const JobClaim &claim, QObject *context, ApiCallback<IssuedDek> callback) const;
-    void postWrap(const JobClaim &claim, const QUuid &requestId, const QString &keyName,
-                  const crypto::DekEnvelope &envelope, QObject *context,
-                  ApiCallback<void> callback) const;
+    /// Sends values of a read ahead of its report. Each item is an output of `valueJson`.
+    void postValues(const JobClaim &claim, const QByteArrayList &values, QObject *context,
+                    ApiCallback<void> callback) const;
+    [[nodiscard]] static QByteArray valueJson(const ValueOfRead &value);
     /// The body may have at most 32 MiB, the server's limit for this route.
     void postSecrets(const JobClaim &claim, const SeenSecrets &seen, QObject *context,
                      ApiCallback<void> callback) const;
     [[nodiscard]] static QByteArray seenSecretJson(const SeenSecret &secret);
-    void getWrap(const JobClaim &claim, const QUuid &wrapId, QObject *context,
-                 ApiCallback<FetchedWrap> callback) const;
 
 private:
     template <typename T, typename Read>
@@ -246,6 +256,7 @@ private:
     QUuid m_agentId;
     core::SecretBytes m_secret;
     QStringList m_abilities;
+    QByteArray m_publicKey;
 };
 
 } // namespace sb::client

@@ -66,6 +66,7 @@ const std::vector<ExpectedBody> &expectedBodies()
         {"POST", Ok, u"upserted_ids", {agentSecretsBulk}},
         {"POST", Ok, u"claim_expires_at", {agentJobRenew}},
         {"POST", OkOrNoContent, {}, {agentClaim}},
+        {"POST", OkOrNoContent, u"values", {agentJobWrite}},
         {"POST", OkOrNoContent, u"next_heartbeat_seconds", {agentHeartbeat}},
         {"PUT", Ok, u"id", {environmentWatch, secretDue, secretWatch}},
         {"PUT", Ok, u"id", {storeDiscovery, storeDefaultMount, storeName}},

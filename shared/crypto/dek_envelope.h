@@ -24,16 +24,20 @@ struct DekEnvelope
 };
 
 /// Encrypts `value` under a 32-byte data key and a fresh nonce. Sets only ciphertext and nonce.
+/// Values that share a data key must pass their `keyName`, which becomes the associated data.
 /// Returns InvalidValue for a key of another size.
 [[nodiscard]] core::Result<DekEnvelope> sealDekEnvelope(const core::SecretBytes &dek,
-                                                        const core::SecretBytes &value);
+                                                        const core::SecretBytes &value,
+                                                        const QString &keyName = {});
 /// Like `sealDekEnvelope`, but with a given 12-byte nonce. Only for tests against known vectors.
 [[nodiscard]] core::Result<DekEnvelope> sealDekEnvelopeWith(const core::SecretBytes &dek,
                                                             const core::SecretBytes &value,
-                                                            const QByteArray &nonce);
+                                                            const QByteArray &nonce,
+                                                            const QString &keyName = {});
 
 /// Returns InvalidValue for wrong sizes and for any changed byte.
 [[nodiscard]] core::Result<core::SecretBytes> openDekEnvelope(const core::SecretBytes &dek,
-                                                              const DekEnvelope &envelope);
+                                                              const DekEnvelope &envelope,
+                                                              const QString &keyName = {});
 
 } // namespace sb::crypto

@@ -25,6 +25,17 @@ ScriptedRequest requestTo(const AgentFixture &fixture, const QByteArray &suffix)
     return {};
 }
 
+/// Returns the last part of the path of each call about the job.
+QByteArrayList callsAbout(AgentFixture &fixture, const QUuid &job)
+{
+    QByteArrayList calls;
+    for (const ScriptedRequest &request : fixture.plane.server().requests()) {
+        if (request.target.contains(sb::core::toText(job).toLatin1()))
+            calls.append(request.target.split('/').last());
+    }
+    return calls;
+}
+
 } // namespace
 
 class TestAgentJobs : public QObject
@@ -84,7 +95,8 @@ private Q_SLOTS:
         m_fixture->start();
         const JobEnd end = m_fixture->endOf(job);
         QCOMPARE(end.status, u"succeeded"_s);
-        QCOMPARE(end.note, u"Skipped keys with unsupported names: “” (a key must not be empty)"_s);
+        QCOMPARE(end.note,
+                 u"Skipped keys with unsupported names: “” (Key names cannot be empty.)"_s);
         const std::map<QString, QByteArray> expected{{u"A"_s, "1"}, {u"B"_s, "2"}};
         QCOMPARE(m_fixture->plane.postedFor(job), expected);
     }
@@ -123,6 +135,113 @@ private Q_SLOTS:
             u"The secret has 1,001 keys, but a request can read at most 1,000. Request only the "
             "keys that you need."_s);
         QVERIFY(m_fixture->plane.postedFor(job).empty());
+    }
+
+    void callsDoNotGrowWithKeys_data()
+    {
+        QTest::addColumn<int>("count");
+        QTest::newRow("1 key") << 1;
+        QTest::newRow("100 keys") << 100;
+    }
+
+    void callsDoNotGrowWithKeys()
+    {
+        QFETCH(int, count);
+        std::vector<ScriptedWrap> wraps;
+        std::map<QString, QByteArray> values;
+        for (int key = 0; key < count; ++key) {
+            wraps.push_back({.key = u"K%1"_s.arg(key), .value = canary + QByteArray::number(key)});
+            values[wraps.back().key] = wraps.back().value;
+        }
+        const QUuid patch = m_fixture->plane.addPatch(u"file"_s, u"app"_s, wraps);
+        m_fixture->start();
+        QCOMPARE(m_fixture->endOf(patch).status, u"succeeded"_s);
+        QCOMPARE(callsAbout(*m_fixture, patch), QByteArrayList({"write", "complete"}));
+        const QUuid read = m_fixture->plane.addRead(u"file"_s, u"app"_s, {});
+        QCOMPARE(m_fixture->endOf(read).status, u"succeeded"_s);
+        QCOMPARE(m_fixture->plane.postedFor(read), values);
+        QCOMPARE(callsAbout(*m_fixture, read), QByteArrayList({"complete"}));
+        QTRY_VERIFY(
+            m_fixture->agent->probe(u"/metrics"_s)
+                .second.contains(R"(sb_agent_jobs_total{outcome="succeeded",type="read"} 1)"));
+    }
+
+    void largeValuesAreSplitAcrossCalls()
+    {
+        m_fixture->plane.setValuesPerResponse(2);
+        std::vector<ScriptedWrap> wraps;
+        std::map<QString, QByteArray> values;
+        for (const char key : {'A', 'B', 'C', 'D', 'E'}) {
+            wraps.push_back(
+                {.key = QString(QLatin1Char(key)), .value = QByteArray(300 * 1024, key)});
+            values[wraps.back().key] = wraps.back().value;
+        }
+        const QUuid patch = m_fixture->plane.addPatch(u"file"_s, u"app"_s, wraps);
+        m_fixture->start();
+        QCOMPARE(m_fixture->endOf(patch).status, u"succeeded"_s);
+        QCOMPARE(callsAbout(*m_fixture, patch),
+                 QByteArrayList({"write", "values?offset=2", "values?offset=4", "complete"}));
+        const QUuid read = m_fixture->plane.addRead(u"file"_s, u"app"_s, {});
+        QCOMPARE(m_fixture->endOf(read).status, u"succeeded"_s);
+        QVERIFY(m_fixture->plane.postedFor(read) == values);
+        QCOMPARE(callsAbout(*m_fixture, read), QByteArrayList({"values", "values", "complete"}));
+        for (const ScriptedRequest &request : m_fixture->plane.server().requests())
+            QVERIFY(request.body.size() < 1'000'000);
+    }
+
+    void patchFailsIfServerOmitsValues()
+    {
+        m_fixture->plane.setValuesPerResponse(0);
+        const QUuid job =
+            m_fixture->plane.addPatch(u"file"_s, u"app"_s, {{.key = u"K"_s, .value = "v"}});
+        m_fixture->start();
+        const JobEnd end = m_fixture->endOf(job);
+        QVERIFY2(end.error.endsWith("The server did not send it."_L1), qPrintable(end.error));
+        QVERIFY(end.wroteNothing);
+        QCOMPARE(m_fixture->secret(u"app"_s), ""_ba);
+    }
+
+    /// Recording a write would replace the only evidence of what the earlier claim may have done.
+    void retriedPatchKeepsEarlierRecord()
+    {
+        m_fixture->writeSecret(u"app"_s, R"({"K":"other"})");
+        const QUuid job = m_fixture->plane.addPatch(
+            u"file"_s, u"app"_s, {{.key = u"K"_s, .value = "v"}, {.key = u"L"_s, .value = "w"}});
+        const QJsonObject earlier{{u"version"_s, u"1"_s}};
+        m_fixture->plane.setRecord(job, earlier);
+        m_fixture->start();
+        QCOMPARE(m_fixture->endOf(job).status, u"failed"_s);
+        QCOMPARE(callsAbout(*m_fixture, job), QByteArrayList({"values", "complete"}));
+        QCOMPARE(m_fixture->plane.recordOf(job).value(), earlier);
+    }
+
+    void patchOverNewerValueRecordsNoWrite()
+    {
+        m_fixture->writeSecret(u"app"_s, R"({"K":"newer"})");
+        const QUuid job =
+            m_fixture->plane.addPatch(u"file"_s, u"app"_s, {{.key = u"K"_s, .value = "v"}});
+        const QJsonObject base{
+            {u"keys"_s, QJsonArray{u"K"_s}}, {u"exists"_s, true}, {u"version"_s, u"1"_s}};
+        m_fixture->plane.addToPayload(job, u"bases"_s, QJsonArray{base});
+        m_fixture->start();
+        const JobEnd end = m_fixture->endOf(job);
+        QVERIFY2(end.error.contains("someone changed"_L1), qPrintable(end.error));
+        QVERIFY(end.wroteNothing);
+        QCOMPARE(callsAbout(*m_fixture, job), QByteArrayList({"values", "complete"}));
+    }
+
+    void readSucceedsIfFirewallBlocksAnotherKeyName()
+    {
+        m_fixture->plane.intercept([](const ScriptedRequest &request) {
+            return request.body.contains("DROP TABLE")
+                       ? std::optional(ScriptedResponse{.status = 403, .body = "Blocked"})
+                       : std::nullopt;
+        });
+        m_fixture->writeSecret(u"app"_s, R"({"A":"1","DROP TABLE":"2"})");
+        const QUuid job = m_fixture->plane.addRead(u"file"_s, u"app"_s, {u"A"_s});
+        m_fixture->start();
+        QCOMPARE(m_fixture->endOf(job).status, u"succeeded"_s);
+        QCOMPARE(m_fixture->plane.postedFor(job).at(u"A"_s), "1"_ba);
     }
 
     void patchCreatesMissingSecret()
@@ -225,6 +344,7 @@ private Q_SLOTS:
         QCOMPARE(end.status, u"failed"_s);
         QVERIFY2(end.error.contains(error), qPrintable(end.error));
         QVERIFY2(!end.error.contains("canary"_L1), qPrintable(end.error));
+        QVERIFY(end.wroteNothing);
         QCOMPARE(m_fixture->secret(u"app"_s), before);
     }
 
@@ -252,7 +372,6 @@ private Q_SLOTS:
         for (const QString &key : posted)
             expected[key] = values.at(key);
         QCOMPARE(m_fixture->plane.postedFor(job), expected);
-        QCOMPARE(m_fixture->plane.count("/dek"), static_cast<int>(posted.size()));
     }
 
     void readFailsIfSecretOrAllRequestedKeysAreMissing_data()

@@ -65,7 +65,7 @@ private Q_SLOTS:
         // A lease of 3 s is renewed after 1 s. The job takes longer than two leases.
         m_fixture->plane.setLease(3s);
         const auto isHeld = std::make_shared<std::atomic<bool>>(true);
-        respondWith("/wraps/", unavailable, isHeld);
+        respondWith("/write", unavailable, isHeld);
         const QUuid job = addPatch();
         m_fixture->start();
         QTRY_VERIFY(m_fixture->plane.count("/renew") >= 7);
@@ -78,7 +78,7 @@ private Q_SLOTS:
     {
         m_fixture->plane.setLease(3s);
         const auto isHeld = std::make_shared<std::atomic<bool>>(true);
-        respondWith("/wraps/", unavailable, isHeld);
+        respondWith("/write", unavailable, isHeld);
         const QUuid job = addPatch();
         m_fixture->start();
         QTRY_VERIFY(m_fixture->plane.count("/renew") >= 1);
@@ -93,9 +93,8 @@ private Q_SLOTS:
     void lostClaimIsNotReportedAsFailure_data()
     {
         QTest::addColumn<QByteArray>("part");
-        QTest::newRow("fetch") << "/wraps/"_ba;
-        QTest::newRow("data key") << "/dek"_ba;
-        QTest::newRow("post") << "/wraps"_ba;
+        QTest::newRow("fetch") << "/write"_ba;
+        QTest::newRow("part of a read") << "/values"_ba;
     }
 
     void lostClaimIsNotReportedAsFailure()
@@ -105,15 +104,16 @@ private Q_SLOTS:
         QFETCH(QByteArray, part);
         respondWith(part, {.status = 409, .body = R"({"error":"claim_lost"})"},
                     std::make_shared<std::atomic<bool>>(true));
-        m_fixture->writeSecret(u"app"_s, R"({"K":"v"})");
-        if (part.endsWith('/'))
+        const QByteArray secret = R"({"K":")" + QByteArray(700 * 1024, 'v') + "\"}";
+        m_fixture->writeSecret(u"app"_s, secret);
+        if (part == "/write")
             addPatch("w");
         else
             m_fixture->plane.addRead(u"file"_s, u"app"_s, {});
         m_fixture->start();
         QTRY_VERIFY(m_fixture->agent->probe(u"/metrics"_s).second.contains(R"({outcome="lost",)"));
         QCOMPARE(m_fixture->plane.count("/complete"), 0);
-        QCOMPARE(m_fixture->secret(u"app"_s), R"({"K":"v"})"_ba);
+        QVERIFY(m_fixture->secret(u"app"_s) == secret);
     }
 
     void twoProcessesMayShareAnIdentity()
@@ -125,6 +125,9 @@ private Q_SLOTS:
         QTRY_COMPARE(m_fixture->plane.count("/public-key"), 2);
         second.terminate();
         QCOMPARE(second.exitCode(), 0);
+        m_fixture->writeSecret(u"app"_s, R"({"K":"old"})");
+        QCOMPARE(m_fixture->endOf(m_fixture->plane.addRead(u"file"_s, u"app"_s, {})).status,
+                 u"succeeded"_s);
         QCOMPARE(m_fixture->endOf(addPatch()).status, u"succeeded"_s);
         QCOMPARE(m_fixture->plane.count("/public-key"), 3);
     }
@@ -136,7 +139,7 @@ private Q_SLOTS:
         m_fixture->plane.setLease(3s);
         m_fixture->plane.intercept([](const ScriptedRequest &request) {
             std::optional<ScriptedResponse> response;
-            if (request.target.endsWith("/renew") || request.target.contains("/wraps/"))
+            if (request.target.endsWith("/renew") || request.target.contains("/write"))
                 response = unavailable;
             return response;
         });
@@ -197,7 +200,7 @@ private Q_SLOTS:
         m_fixture->plane.intercept([seen](const ScriptedRequest &request) {
             std::optional<ScriptedResponse> response;
             const bool isValue =
-                request.target.contains("/wraps") || request.target.endsWith("/dek");
+                request.target.endsWith("/write") || request.body.contains(R"("values":)");
             if (isValue && ++(*seen)[request.method + request.target] == 1)
                 response = ScriptedResponse{.cut = true};
             return response;
@@ -210,28 +213,44 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->plane.postedFor(read).at(u"K"_s), "v"_ba);
     }
 
-    void retriedValueUploadUsesNewDataKey()
+    void readOfKilledAgentIsSentAgainByAnother_data()
     {
-        // The server accepts a data key only once. A repeated post therefore needs a new key,
-        // whether the agent or Qt's network code repeats it.
-        const auto posts = std::make_shared<std::vector<QByteArray>>();
-        m_fixture->plane.intercept([posts](const ScriptedRequest &request) {
-            std::optional<ScriptedResponse> response;
-            if (request.method != "POST" || !request.target.endsWith("/wraps"))
-                return response;
-            posts->push_back(request.body);
-            if (posts->size() == 1)
-                response = ScriptedResponse{.cut = true};
-            else if (request.body == posts->front())
-                response = ScriptedResponse{.status = 409, .body = R"({"error":"dek_spent"})"};
-            return response;
-        });
-        m_fixture->writeSecret(u"app"_s, R"({"K":"v"})");
-        const QUuid read = m_fixture->plane.addRead(u"file"_s, u"app"_s, {});
+        QTest::addColumn<QByteArray>("part");
+        QTest::newRow("values") << "/values"_ba;
+        QTest::newRow("complete") << "/complete"_ba;
+    }
+
+    void readOfKilledAgentIsSentAgainByAnother()
+    {
+        QFETCH(QByteArray, part);
+        const QByteArray large(700 * 1024, 'v');
+        m_fixture->writeSecret(u"app"_s, R"({"A":")" + large + R"(","B":"b"})");
+        const auto isHeld = std::make_shared<std::atomic<bool>>(true);
+        respondWith(part, ScriptedResponse{.silent = true}, isHeld);
+        const QUuid job = m_fixture->plane.addRead(u"file"_s, u"app"_s, {});
         m_fixture->start();
-        QCOMPARE(m_fixture->endOf(read).status, u"succeeded"_s);
-        QCOMPARE(m_fixture->plane.postedFor(read).at(u"K"_s), "v"_ba);
-        QVERIFY(posts->front() != posts->back());
+        QTRY_VERIFY(hasAskedFor(part));
+        m_fixture->agent.reset();
+        m_fixture->plane.lapse();
+        *isHeld = false;
+        m_fixture->start();
+        QCOMPARE(m_fixture->endOf(job).status, u"succeeded"_s);
+        const std::map<QString, QByteArray> expected{{u"A"_s, large}, {u"B"_s, "b"}};
+        QVERIFY(m_fixture->plane.postedFor(job) == expected);
+    }
+
+    void readWaitsForKeyServiceAndIsReleasedAtShutdown()
+    {
+        m_fixture->variables[u"SB_SHUTDOWN_GRACE"_s] = u"300ms"_s;
+        respondWith("/complete", unavailable, std::make_shared<std::atomic<bool>>(true));
+        m_fixture->writeSecret(u"app"_s, R"({"K":"v"})");
+        const QUuid job = m_fixture->plane.addRead(u"file"_s, u"app"_s, {});
+        m_fixture->start();
+        QTRY_VERIFY(m_fixture->plane.count("/complete") >= 3);
+        m_fixture->agent->terminate();
+        QCOMPARE(m_fixture->agent->exitCode(), 0);
+        QCOMPARE(m_fixture->plane.count("/release"), 1);
+        QVERIFY(!m_fixture->plane.endOf(job));
     }
 
     void severalJobsRunAtOnce()
@@ -240,7 +259,7 @@ private Q_SLOTS:
         const auto asked = std::make_shared<std::map<QByteArray, bool>>();
         m_fixture->plane.intercept([asked](const ScriptedRequest &request) {
             std::optional<ScriptedResponse> response;
-            if (request.target.contains("/wraps/")) {
+            if (request.target.contains("/write")) {
                 (*asked)[request.header("x-claim-id")] = true;
                 if (asked->size() < 2)
                     response = unavailable;
@@ -259,7 +278,7 @@ private Q_SLOTS:
     {
         m_fixture->variables[u"SB_CLAIM_CONCURRENCY"_s] = u"1"_s;
         const auto isHeld = std::make_shared<std::atomic<bool>>(true);
-        respondWith("/wraps/", unavailable, isHeld);
+        respondWith("/write", unavailable, isHeld);
         const QUuid first = addPatch();
         const QUuid second = addPatch();
         m_fixture->start();
@@ -275,7 +294,7 @@ private Q_SLOTS:
     void shutdownFinishesRunningJobsAndClaimsNoNewOnes()
     {
         const auto isHeld = std::make_shared<std::atomic<bool>>(true);
-        respondWith("/wraps/", unavailable, isHeld);
+        respondWith("/write", unavailable, isHeld);
         const QUuid job = addPatch();
         m_fixture->start();
         QTRY_VERIFY(m_fixture->plane.isClaimed(job));
@@ -300,12 +319,12 @@ private Q_SLOTS:
     {
         m_fixture->variables[u"SB_SHUTDOWN_GRACE"_s] = u"300ms"_s;
         const auto isHeld = std::make_shared<std::atomic<bool>>(true);
-        respondWith("/wraps/", ScriptedResponse{.silent = true}, isHeld);
+        respondWith("/write", ScriptedResponse{.silent = true}, isHeld);
         const QUuid job = addPatch();
         m_fixture->start();
         // A claim on the server does not prove that the agent has received it. The first fetch
         // does.
-        QTRY_VERIFY(hasAskedFor("/wraps/"));
+        QTRY_VERIFY(hasAskedFor("/write"));
         m_fixture->agent->terminate();
         QCOMPARE(m_fixture->agent->exitCode(), 0);
         QCOMPARE(m_fixture->plane.count("/release"), 1);
@@ -318,7 +337,7 @@ private Q_SLOTS:
     {
         m_fixture->variables[u"SB_SHUTDOWN_GRACE"_s] = u"1h"_s;
         const auto isHeld = std::make_shared<std::atomic<bool>>(true);
-        respondWith("/wraps/", unavailable, isHeld);
+        respondWith("/write", unavailable, isHeld);
         const QUuid job = addPatch();
         m_fixture->start();
         QTRY_VERIFY(m_fixture->plane.isClaimed(job));

@@ -87,7 +87,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->plane.storeTroubles().size(), troubles);
         QVERIFY(!m_fixture->plane.endOf(job));
         for (const ScriptedRequest &request : m_fixture->plane.server().requests())
-            QVERIFY(!request.target.contains("/wraps/"));
+            QVERIFY(!request.target.endsWith("/write") && !request.target.endsWith("/values"));
 
         bringRootBack();
         QCOMPARE(m_fixture->endOf(job).status, u"succeeded"_s);

@@ -199,7 +199,7 @@ private Q_SLOTS:
         const auto done = run();
         QVERIFY(!done);
         QCOMPARE(done.error().message, u"It was deleted."_s);
-        QCOMPARE(writeRecord, R"({"version":"","exists":false})"_ba);
+        QCOMPARE(writeRecord, R"({"version":"","exists":false,"return_values":true})"_ba);
         QCOMPARE(cluster.values(u"shop/db"_s), Values());
     }
 };

@@ -153,8 +153,14 @@ class Vault(Service):
         return 200, {"data": {"version": len(self.versions[name])}}
 
 
+def sealed_for_agent(value):
+    once, nonce = X25519PrivateKey.generate(), os.urandom(12)
+    sealed = AESGCM(derive(once, raw(once) + AGENT_KEY, b"secrets-bridge.wrap.v1", 32)).encrypt(nonce, value, None)
+    return {"algorithm": "x25519-hkdf-aes-gcm", "ciphertext": b64(sealed), "nonce": b64(nonce), "ephemeral_public_key": b64(raw(once))}
+
+
 class Server(Service):
-    """`ends` gets each completion and release. `on` has functions for the last word of a path, such as "write", or for "fetch" of a value."""
+    """`ends` gets each completion and release. `on` has functions for the last word of a path, such as "write"."""
 
     def __init__(self):
         self.jobs, self.ends, self.wraps, self.posted, self.on, self.lock = queue.Queue(), queue.Queue(), {}, {}, {}, None
@@ -164,9 +170,10 @@ class Server(Service):
     def offer(self, kind, payload, values=(), **more):
         """`values` are pairs of a key and the bytes that the agent gets for it."""
         wraps = [{"wrap_id": str(uuid.uuid4()), "key_name": key} for key, _ in values]
-        self.wraps.update({wrap["wrap_id"]: pair for wrap, pair in zip(wraps, values)})
-        self.jobs.put({"id": str(uuid.uuid4()), "claim_id": str(uuid.uuid4()), "job_type": kind, "claim_expires_at": time_text(time.time() + 600),
-                       "payload": {"request_id": str(uuid.uuid4()), "wraps": wraps, **payload}, **more})
+        job_id = str(uuid.uuid4())
+        self.wraps[job_id] = [(wrap["wrap_id"], *pair) for wrap, pair in zip(wraps, values)]
+        self.jobs.put({"id": job_id, "claim_id": str(uuid.uuid4()), "job_type": kind, "claim_expires_at": time_text(time.time() + 600),
+                       "payload": {"request_id": str(uuid.uuid4()), "wraps": wraps, **payload}, "data_key": sealed_for_agent(self.data_key), **more})
 
     def claim(self, claimer):
         """Only the agent with the ID in `self.claimer` gets jobs. The call of one that was killed may arrive late."""
@@ -178,28 +185,18 @@ class Server(Service):
                 time.sleep(0.005)
         return 204, None
 
-    def wrap(self, wrap_id):
-        key, value = self.wraps[wrap_id]
-        once, nonce = X25519PrivateKey.generate(), os.urandom(12)
-        sealed = AESGCM(derive(once, raw(once) + AGENT_KEY, b"secrets-bridge.wrap.v1", 32)).encrypt(nonce, value, None)
-        return {"wrap_id": wrap_id, "key_name": key, "content_hash": hashlib.sha256(value).hexdigest(),
-                "sealed": {"algorithm": "x25519-hkdf-aes-gcm", "ciphertext": b64(sealed), "nonce": b64(nonce),
-                           "ephemeral_public_key": b64(raw(once))}}
-
     def respond(self, method, path, body):
-        word = path.rsplit("/", 1)[1]
-        if refusal := self.on.pop("fetch" if word in self.wraps else word, lambda: None)():
+        *_, job_id, word = path.split("/")
+        if refusal := self.on.pop(word, lambda: None)():
             return refusal
         if word == "claim":
             return self.claim(path.split("/")[-3])
-        if word in self.wraps:
-            return 200, self.wrap(word)
-        if word == "dek":
-            return 201, {"algorithm": "aes-256-gcm", "plaintext": b64(self.data_key), "ciphertext": "AA=="}
-        if word == "wraps":
-            nonce, sealed = (base64.b64decode(body["envelope"][part]) for part in ("nonce", "ciphertext"))
-            self.posted[body["key_name"]] = AESGCM(self.data_key).decrypt(nonce, sealed, None)
-            return 201, {"wrap_id": str(uuid.uuid4())}
+        if method == "GET" or body.get("return_values"):
+            return 200, {"values": [{"wrap_id": wrap_id, "key_name": key, "content_hash": hashlib.sha256(value).hexdigest(),
+                                     "sealed": sealed_for_agent(value)} for wrap_id, key, value in self.wraps[job_id]]}
+        for value in body.get("values", []):
+            nonce, sealed = (base64.b64decode(value[part]) for part in ("nonce", "ciphertext"))
+            self.posted[value["key_name"]] = AESGCM(self.data_key).decrypt(nonce, sealed, value["key_name"].encode())
         if word == "bulk":
             return 200, {"upserted_ids": [], "count": 0}
         if word in ("complete", "release"):

@@ -262,7 +262,7 @@ class Waiting(AgentTest):
         self.assertIn("sb_agent_lock_refusals_total 9\n", self.probe("metrics"))
 
     def test_no_op_change_is_refused_if_secret_becomes_locked(self):
-        self.change_at(self.server, "fetch", [LOCKED], None)
+        self.change_at(self.server, "write", [LOCKED], None)
         end = self.send_unsigned("prod/db", values=[("A", OLD["A"].encode())])
         self.assert_refused(end, "is locked", [("read", DB)])
 
@@ -280,8 +280,8 @@ class Waiting(AgentTest):
         self.change_at(self.server, "write", [self.BOTH, OPEN])
         self.assertEqual((self.send_unsigned("prod/db")["status"], self.stored()), ("succeeded", {**self.NEW, "A": "evil"}))
 
-    def test_lock_file_is_rechecked_before_each_value_of_unsigned_read(self):
-        for service, step in ((self.vault, "read"), (self.server, "dek"), (self.server, "wraps")):
+    def test_lock_file_is_rechecked_before_each_attempt_to_send_unsigned_read(self):
+        for service, step in ((self.vault, "read"), (self.server, "complete")):
             for name, places, cause in self.changes("read"):
                 with self.subTest(step=step, place=name):
                     self.server.posted.clear()
@@ -301,7 +301,7 @@ class Waiting(AgentTest):
         def remove():
             self.write_lock(people={**PEOPLE, "bob@example.org": []})
             return 429, None
-        for line, service, step in (("read: A", self.server, "dek"), ("set: A", self.vault, "write")):
+        for line, service, step in (("read: A", self.server, "complete"), ("set: A", self.vault, "write")):
             with self.subTest(line):
                 self.write_lock()
                 self.server.posted.clear()

@@ -8,7 +8,7 @@ import time
 from company_rows import KEYS, MOUNT, id_of
 from daily_calls import Scene, scenarios
 from harness.crypto import Ed25519PrivateKey, Encoding, PublicFormat
-from large_company import ABILITIES, approval
+from large_company import ABILITIES, approval, random_values
 from stage import once, repeated
 
 
@@ -127,6 +127,26 @@ def released_job(stage):
     stage.finish_jobs(agent)
     [wrap] = scene.get(None, scene.developer, "/wraps")
     scene.get(None, scene.developer, "/wraps/" + wrap["id"])
+
+
+@repeated
+def separate_value_calls(stage):
+    """An agent fetches the values of a change, and sends those of a read, in calls of their own."""
+    for is_read in (False, True):
+        scene = Scene(stage)
+        agent = scene.team.agent
+        scene.submit(None, scene.team.read(scene.developer, scene.secret) if is_read else None)
+        stage.finish_jobs(agent)
+        scene.approve(None)
+        job = stage.claim(agent)
+        path, claim = f"{agent.path}/jobs/{job['id']}", agent.headers | {"X-Claim-Id": job["claim_id"]}
+        if is_read:
+            stage.api(f"POST {path}/values", {"values": random_values(job, job["payload"].get("target_keys") or KEYS)}, claim)
+        else:
+            stage.api(f"GET {agent.path}/wraps/{job['payload']['wraps'][0]['wrap_id']}", None, claim)
+            stage.api(f"GET {path}/values", None, claim)
+        stage.api(f"POST {path}/release", {}, claim)
+        stage.finish_jobs(agent)
 
 
 @repeated

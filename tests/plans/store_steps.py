@@ -1,14 +1,23 @@
 """Agents, stores and discoveries."""
 
+import base64
 import hashlib
 import os
 import secrets
 
 from company_rows import MOUNT
 from harness import ProgramError
-from large_company import ABILITIES, seal
+from harness.crypto import AESGCM
+from large_company import ABILITIES
 from request_steps import in_base64
 from stage import at_scale, once, repeated
+
+
+def seal(data_key):
+    nonce = os.urandom(12)
+    sealed = AESGCM(base64.b64decode(data_key["plaintext"])).encrypt(nonce, os.urandom(16).hex().encode(), None)
+    return {"algorithm": "aes-256-gcm", "nonce": in_base64(nonce), "ciphertext": in_base64(sealed),
+            "dek_ciphertext": data_key["ciphertext"], "dek_kms_key_id": data_key["kms_key_id"]}
 
 
 def discover(stage, new_names, **report):

@@ -312,7 +312,7 @@ class DatabaseUsers(DatabaseSite):
         vault, server = self.to_vault, self.to_server
         requests = []
         for tap, step in ((vault, "/token/create/"), (vault, "^/v1/database/creds/"), (vault, "/leases/renew/"), (server, "/database-user$"),
-                          (server, "/wraps$"), (server, "/complete$")):
+                          (server, "/complete$")):
             request = self.kill_agent_after(tap, step, lambda: self.approved(seconds=60))
             user = self.reveal(request)
             requests.append(request)
@@ -320,7 +320,7 @@ class DatabaseUsers(DatabaseSite):
             self.end(request)
             self.expect_removed(request, user)
         # The server never learned about the users of the second and third crash.
-        self.assertEqual([self.in_database(request) for request in requests[:1] + requests[3:]], [[]] * 4)
+        self.assertEqual([self.in_database(request) for request in requests[:1] + requests[3:]], [[]] * 3)
 
         last = self.approved(seconds=60)
         user = self.reveal(last)

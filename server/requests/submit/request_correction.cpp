@@ -2,13 +2,13 @@
 
 #include "server/inventory/secret_identity_repository.h"
 #include "server/platform/common/not_found.h"
-#include "server/platform/crypto/storage_envelope.h"
 #include "server/requests/decide/comment_rules.h"
 #include "server/requests/request_audit.h"
 #include "server/requests/request_permissions.h"
 #include "server/requests/request_transitions.h"
 #include "server/requests/sets/set_membership.h"
 #include "server/requests/submit/request_submission.h"
+#include "server/requests/submit/request_values.h"
 #include "server/requests/submit/time_rules.h"
 #include "server/requests/values/secret_wrap_repository.h"
 #include "shared/core/clock.h"
@@ -106,13 +106,9 @@ Result<std::vector<SubmittedValue>> RequestCorrection::openKept(const domain::Ca
     if (!wraps)
         return failure(wraps);
     std::vector<SubmittedValue> values;
+    crypto::WrapOpener opener(m_kms);
     for (const SecretWrap &wrap : *wraps) {
-        auto value = crypto::openFromStorage(
-            m_kms, {.wrapId = wrap.id, .requestId = wrap.requestId, .keyName = wrap.keyName},
-            {.ciphertext = wrap.encryptedValue,
-             .nonce = wrap.nonce,
-             .wrappedKey = wrap.dataKeyCiphertext,
-             .kmsKeyId = wrap.kmsKeyId});
+        auto value = openValue(opener, wrap);
         if (!value)
             return failure(value);
         values.push_back({.keyName = wrap.keyName,

@@ -1,6 +1,5 @@
 #include "server/requests/submit/request_values.h"
 
-#include "server/platform/crypto/storage_envelope.h"
 #include "server/requests/request_audit.h"
 #include "server/requests/submit/request_submission.h"
 #include "server/requests/values/asked_value_rules.h"
@@ -16,12 +15,12 @@ namespace sb::services {
 
 using namespace Qt::StringLiterals;
 
-core::Result<domain::SecretWrap> sealValue(crypto::Kms &kms, const QUuid &requestId,
+core::Result<domain::SecretWrap> sealValue(crypto::WrapSealer &sealer, const QUuid &requestId,
                                            const QString &keyName, const core::SecretBytes &value)
 {
     const QUuid wrapId = QUuid::createUuid();
-    const auto envelope = crypto::sealForStorage(
-        kms, {.wrapId = wrapId, .requestId = requestId, .keyName = keyName}, value.span());
+    const auto envelope =
+        sealer.seal({.wrapId = wrapId, .requestId = requestId, .keyName = keyName}, value.span());
     if (!envelope)
         return core::failure(envelope);
     return domain::SecretWrap{.id = wrapId,
@@ -34,6 +33,16 @@ core::Result<domain::SecretWrap> sealValue(crypto::Kms &kms, const QUuid &reques
                               .byteLength = static_cast<int>(value.size()),
                               .isBinary = keyName == api::keyOfPlainSecret &&
                                           !codec::isPlainText(value.view())};
+}
+
+core::Result<core::SecretBytes> openValue(crypto::WrapOpener &opener,
+                                          const domain::SecretWrap &wrap)
+{
+    return opener.open({.wrapId = wrap.id, .requestId = wrap.requestId, .keyName = wrap.keyName},
+                       {.ciphertext = wrap.encryptedValue,
+                        .nonce = wrap.nonce,
+                        .wrappedKey = wrap.dataKeyCiphertext,
+                        .kmsKeyId = wrap.kmsKeyId});
 }
 
 core::Result<void> refuseProblemValues(const ValueChecker &checker, const Submission &submission)

@@ -1,7 +1,7 @@
 // Encrypts, limits and audits the new values of a request, no matter who enters them.
 #pragma once
 
-#include "server/platform/crypto/kms.h"
+#include "server/platform/crypto/storage_envelope.h"
 #include "server/platform/database/transaction.h"
 #include "server/platform/transactions/audit_log.h"
 #include "server/requests/values/secret_wrap.h"
@@ -19,9 +19,14 @@ class ValueChecker;
 inline constexpr int secondsUntilRoom = 60;
 
 /// Encrypts a value for its key and request. Returns Unavailable when the KMS is unavailable.
-[[nodiscard]] core::Result<domain::SecretWrap> sealValue(crypto::Kms &kms, const QUuid &requestId,
+[[nodiscard]] core::Result<domain::SecretWrap> sealValue(crypto::WrapSealer &sealer,
+                                                         const QUuid &requestId,
                                                          const QString &keyName,
                                                          const core::SecretBytes &value);
+
+/// Decrypts a wrap that was loaded with its ciphertext. Fails like crypto::openFromStorage.
+[[nodiscard]] core::Result<core::SecretBytes> openValue(crypto::WrapOpener &opener,
+                                                        const domain::SecretWrap &wrap);
 
 /// If `submission.refusesProblems` is set, returns PreconditionFailed for values that look like
 /// mistakes. Kept values aren't checked, because the caller may not know them.

@@ -125,8 +125,9 @@ SetSubmission::stage(const domain::CallContext &call, std::vector<Submission> me
             return failureOfMember(staged.size(), sent.error());
         staged.push_back({.submission = std::move(member), .sent = *sent});
     }
+    crypto::WrapSealer sealer = m_submission.newSealer();
     for (Staged &member : staged) {
-        auto wraps = m_submission.sealAll(call, member.id, member.submission);
+        auto wraps = m_submission.sealAll(sealer, call, member.id, member.submission);
         if (!wraps)
             return failure(wraps);
         member.wraps = std::move(*wraps);

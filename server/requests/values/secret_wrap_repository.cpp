@@ -1,6 +1,7 @@
 #include "server/requests/values/secret_wrap_repository.h"
 
 #include "server/platform/database/id_array.h"
+#include "server/platform/database/json_text.h"
 #include "server/platform/database/row_inserts.h"
 
 namespace sb::storage {
@@ -157,26 +158,45 @@ std::vector<domain::SecretWrap> wraps::listCheckResults(Transaction &tx,
     return wraps;
 }
 
-bool wraps::supersede(Transaction &tx, const QUuid &requestId, const QString &keyName)
+std::vector<domain::SecretWrap> wraps::lockPage(Transaction &tx, const QUuid &requestId, int offset,
+                                                qint64 maxBytes)
 {
-    static const QString supersedeWrap = uR"(
+    static const QString lockWraps = selectWrap + uR"(
+        WHERE w.id = ANY (ARRAY(
+            SELECT id FROM (SELECT id, sum(byte_length) OVER (ORDER BY id) AS bytes
+                            FROM (SELECT id, byte_length FROM secret_wraps WHERE request_id = ? AND superseded_at IS NULL
+                                  ORDER BY id OFFSET ?) rest) sized
+            WHERE bytes <= ?))
+        ORDER BY w.id
+        FOR UPDATE)"_s;
+
+    std::vector<domain::SecretWrap> wraps;
+    for (const auto rows = tx.query(lockWraps, {requestId, offset, maxBytes});
+         const Row &row : rows)
+        wraps.push_back(wrapFrom(row));
+    return wraps;
+}
+
+void wraps::supersede(Transaction &tx, const QUuid &requestId, const QStringList &keyNames)
+{
+    static const QString supersedeWraps = uR"(
         UPDATE secret_wraps
         SET superseded_at = now(), encrypted_value = NULL, nonce = NULL, data_key_ciphertext = NULL,
             shredded_at = coalesce(shredded_at, now())
-        WHERE request_id = ? AND key_name = ? AND superseded_at IS NULL)"_s;
+        WHERE request_id = ? AND jsonb_exists(?::jsonb, key_name) AND superseded_at IS NULL)"_s;
 
-    return tx.execute(supersedeWrap, {requestId, keyName}) > 0;
+    tx.send(supersedeWraps, {requestId, jsonText(keyNames)});
 }
 
-void wraps::markConsumedByAgent(Transaction &tx, const QUuid &id, const QUuid &agentId,
+void wraps::markConsumedByAgent(Transaction &tx, const QList<QUuid> &ids, const QUuid &agentId,
                                 const QUuid &claimId)
 {
     static const QString consumeByAgent = uR"(
         UPDATE secret_wraps
         SET consumed_at = clock_timestamp(), consumed_by_agent = ?, consumed_by_claim = ?
-        WHERE id = ?)"_s;
+        WHERE id = ANY (?::uuid[]))"_s;
 
-    tx.execute(consumeByAgent, {agentId, claimId, id});
+    tx.send(consumeByAgent, {agentId, claimId, arrayOf(ids)});
 }
 
 bool wraps::consumeByUser(Transaction &tx, const QUuid &id, const QUuid &userId)

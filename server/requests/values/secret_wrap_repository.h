@@ -63,10 +63,14 @@ std::vector<Row> insertWith(Transaction &tx, std::span<const domain::SecretWrap>
 [[nodiscard]] std::vector<domain::SecretWrap> listCheckResults(Transaction &tx,
                                                                const QList<QUuid> &requestIds);
 
-/// Marks a key's wrap as superseded by a later post for that key, and shreds it. Returns whether
-/// there was such a wrap.
-bool supersede(Transaction &tx, const QUuid &requestId, const QString &keyName);
-void markConsumedByAgent(Transaction &tx, const QUuid &id, const QUuid &agentId,
+/// Locks and returns the request's wraps in the order of their IDs. Skips the first `offset`, and
+/// stops before their values exceed `maxBytes`.
+[[nodiscard]] std::vector<domain::SecretWrap> lockPage(Transaction &tx, const QUuid &requestId,
+                                                       int offset, qint64 maxBytes);
+
+/// Marks the wraps of these keys as superseded by later posts, and shreds them.
+void supersede(Transaction &tx, const QUuid &requestId, const QStringList &keyNames);
+void markConsumedByAgent(Transaction &tx, const QList<QUuid> &ids, const QUuid &agentId,
                          const QUuid &claimId);
 /// Marks the wrap as consumed and shreds it, so that its value is revealed only once. Returns
 /// false and changes nothing if it is already consumed, shredded, superseded or expired. The

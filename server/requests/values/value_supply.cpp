@@ -160,7 +160,8 @@ Result<void> ValueSupply::accept(const domain::CallContext &call, const Offer &o
 {
     // Encrypt before the transaction starts, so that a slow KMS does not hold locks.
     const core::SecretBytes &value = supplied.value;
-    auto wrap = sealValue(m_kms, offer.requestId, offer.keyName, value);
+    crypto::WrapSealer sealer(m_kms);
+    auto wrap = sealValue(sealer, offer.requestId, offer.keyName, value);
     if (!wrap)
         return failure(wrap);
     m_checker.addResult(*wrap, value);

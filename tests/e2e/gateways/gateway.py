@@ -27,6 +27,7 @@ OUTAGE = Fault(503, headers={"Retry-After": "60"})
 # `number` counts the calls with this name, from 1.
 Call = collections.namedtuple("Call", "name number")
 CONSUME = "POST /requests/ID/wraps/ID/consume"
+COMPLETE_READ = "POST /agents/ID/jobs/ID/complete with values"
 FOREIGN = "A proxy or another service responded"
 VALUES = {"A": "one", "B": "two", "C": "three"}
 LINES = "A=one\nB=two\nC=three\n"
@@ -45,6 +46,8 @@ class Relay(http.server.BaseHTTPRequestHandler):
     def relay(self):
         body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
         name = f"{self.command} {re.sub('[0-9a-f-]{36}', 'ID', self.path.removeprefix('/api/v1').split('?')[0])}"
+        if name.endswith("/complete") and b'"values":' in body:
+            name = COMPLETE_READ
         fault = self.server.fault_of(name)
         if not fault or fault.arrives:
             status, headers, content = self.forward(body)

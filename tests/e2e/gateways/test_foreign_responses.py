@@ -7,7 +7,7 @@ import time
 import unittest
 from pathlib import Path
 
-from gateway import BLOCKED, CONSUME, FOREIGN, JSON, LINES, LOST, NOTICE, OUTAGE, PAGE, Call, Fault, GatewayTest
+from gateway import BLOCKED, COMPLETE_READ, CONSUME, FOREIGN, JSON, LINES, LOST, NOTICE, OUTAGE, PAGE, Call, Fault, GatewayTest
 
 
 class ForeignResponses(GatewayTest):
@@ -44,7 +44,7 @@ class ForeignResponses(GatewayTest):
             self.assertEqual(run.stdout, "one\n")
         for fault in (BLOCKED, Fault(413), PAGE):
             with self.subTest("a firewall fails a read", status=fault.status):
-                self.agents_gateway.spoil(lambda call, fault=fault: fault if call.name == "POST /agents/ID/wraps" else None)
+                self.agents_gateway.spoil(lambda call, fault=fault: fault if call.name == COMPLETE_READ else None)
                 self.assertRegex(self.end_of(self.ready_read()).get("failure_reason", ""), f"{FOREIGN}.*{fault.status}")
         for line in ("token create me ci", "agent rotate first"):
             with self.subTest("a later refusal does not settle a lost write", line=line):

@@ -11,7 +11,7 @@ import json
 import unittest
 from pathlib import Path
 
-from gateway import BLOCKED, BUSY, FOREIGN, LINES, LOST, NOTICE, OUTAGE, PAGE, PAGE_AFTERWARDS, VALUES, GatewayTest
+from gateway import BLOCKED, BUSY, COMPLETE_READ, FOREIGN, LINES, LOST, NOTICE, OUTAGE, PAGE, PAGE_AFTERWARDS, VALUES, Call, GatewayTest
 
 # The fault of the chosen call, and that of all later calls.
 WAYS = {"503": (BUSY, None), "lost": (LOST, None), "page": (PAGE_AFTERWARDS, None), "blocked": (BLOCKED, None), "outage": (LOST, OUTAGE),
@@ -138,12 +138,12 @@ class Sweep(GatewayTest):
                 self.assertFalse(way == "page" and call.name in ("GET /healthz", "GET /readyz"))
         self.sweep(lambda: "doctor -o json", judge, lambda call: call.number == 1, ("503", "lost", "page", "outage"))
 
-    def sweep_agent(self, work):
+    def sweep_agent(self, work, value_call):
         self.agents_gateway.spoil()
         work()
         # A claim is open already, and a heartbeat comes by the clock.
         chosen = [call for call in self.agents_gateway.calls if call.number == 1 and not call.name.endswith(("/claim", "/heartbeat", "/renew"))]
-        self.assertGreaterEqual(len(chosen), 3)
+        self.assertIn(Call(value_call, 1), chosen)
         for call, fault in itertools.product(chosen, (BUSY, LOST, NOTICE, PAGE, PAGE._replace(status=404))):
             with self.subTest(call=call, fault=fault):
                 self.agents_gateway.spoil_one(call, fault)
@@ -151,14 +151,14 @@ class Sweep(GatewayTest):
                 self.assertIn(call._replace(number=1 if fault.arrives else 2), self.agents_gateway.calls)
 
     def test_agent_completes_read_despite_gateway_failures(self):
-        self.sweep_agent(lambda: self.assertEqual(self.sbctl("admin", "reveal", self.ready_read()), LINES))
+        self.sweep_agent(lambda: self.assertEqual(self.sbctl("admin", "reveal", self.ready_read()), LINES), COMPLETE_READ)
 
     def test_agent_completes_change_despite_gateway_failures(self):
         def work():
             value = f"value-{len(self.requests)}"
             self.check(self.attempt("request patch file other --value-stdin A --reason test", value), 0)
             self.assertEqual((self.end_of(self.requests[-1])["status"], self.secret("other")["A"]), ("executed", value))
-        self.sweep_agent(work)
+        self.sweep_agent(work, "POST /agents/ID/jobs/ID/write")
 
 
 if __name__ == "__main__":

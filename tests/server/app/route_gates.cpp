@@ -204,6 +204,8 @@ const std::map<QByteArray, QString> &gates()
         {"POST /api/v1/agents/{id}/jobs/{job_id}/database-user", u"agent"_s},
         {"POST /api/v1/agents/{id}/jobs/{job_id}/release", u"agent"_s},
         {"POST /api/v1/agents/{id}/jobs/{job_id}/complete", u"agent"_s},
+        {"GET /api/v1/agents/{id}/jobs/{job_id}/values", u"agent"_s},
+        {"POST /api/v1/agents/{id}/jobs/{job_id}/values", u"agent"_s},
         {"POST /api/v1/agents/{id}/dek", u"agent"_s},
         {"POST /api/v1/agents/{id}/wraps", u"agent"_s},
         {"GET /api/v1/agents/{id}/wraps/{wrap_id}", u"agent"_s},

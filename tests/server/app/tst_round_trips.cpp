@@ -288,6 +288,7 @@ void TestRoundTrips::everyGetRouteHasRoundTripCount()
                                "/api/v1/users/{id}/identity",
                                "/api/v1/argocd-endpoints/{id}/discovered-apps",
                                "/api/v1/requests/{id}/wraps/{wrap_id}",
+                               "/api/v1/agents/{id}/jobs/{job_id}/values",
                                "/api/v1/agents/{id}/wraps/{wrap_id}"};
     for (const CountedRead &read : countedReads())
         known.insert(QByteArray(read.path).split('?').front());

@@ -210,39 +210,39 @@ private Q_SLOTS:
 
     void sealedWrapResponseIsParsed()
     {
-        Fixture fixture({.body =
-                             R"({"wrap_id":"55555555-5555-4555-8555-555555555555","key_name":"K",)"
-                             R"("content_hash":"ab","byte_length":1,"algorithm":"AES-256-GCM",)"
-                             R"("sealed":{"algorithm":"x25519-hkdf-aes-gcm","ciphertext":"AAEC",)"
-                             R"("nonce":"AwQ=","ephemeral_public_key":"BQ=="}})"});
-        const auto wrap = client::await<client::FetchedWrap>([&](QObject *context, auto callback) {
-            fixture.api.getWrap(claim, QUuid(u"55555555-5555-4555-8555-555555555555"_s), context,
-                                callback);
-        });
-        QVERIFY(wrap.has_value());
+        Fixture fixture(
+            {.body =
+                 R"({"values":[{"wrap_id":"55555555-5555-4555-8555-555555555555","key_name":"K",)"
+                 R"("content_hash":"ab","byte_length":1,"algorithm":"AES-256-GCM",)"
+                 R"("sealed":{"algorithm":"x25519-hkdf-aes-gcm","ciphertext":"AAEC",)"
+                 R"("nonce":"AwQ=","ephemeral_public_key":"BQ=="}}]})"});
+        const auto wraps =
+            client::await<std::vector<client::FetchedWrap>>([&](QObject *context, auto callback) {
+                fixture.api.getValues(claim, 7, context, callback);
+            });
+        QVERIFY(wraps.has_value());
+        QVERIFY(fixture.server.requests().at(0).target.endsWith("/values?offset=7"));
+        const client::FetchedWrap *wrap = &wraps->at(0);
         QVERIFY(!wrap->value.has_value());
         QCOMPARE(wrap->keyName, u"K"_s);
         QCOMPARE(wrap->sealed->ciphertext, QByteArray("\0\1\2", 3));
         QCOMPARE(wrap->sealed->ephemeralPublicKey, "\5"_ba);
     }
 
-    void valueIsPostedAsEncryptedEnvelope()
+    void valueIsPostedWithNonceAndType()
     {
-        Fixture fixture({.status = 201, .body = "{}"});
+        Fixture fixture({.status = 204});
+        const QByteArray value =
+            client::AgentApi::valueJson({.keyName = u"K\"1"_s,
+                                         .envelope = {.ciphertext = "c", .nonce = "n"},
+                                         .type = api::ValueType::Number});
         const auto posted = client::await<void>([&](QObject *context, auto callback) {
-            fixture.api.postWrap(claim, jobId, u"K\"1"_s,
-                                 {.ciphertext = "c", .nonce = "n", .dekCiphertext = "d"}, context,
-                                 callback);
+            fixture.api.postValues(claim, {value}, context, callback);
         });
         QVERIFY(posted.has_value());
-        const QJsonObject body =
-            QJsonDocument::fromJson(fixture.server.requests().at(0).body).object();
-        QCOMPARE(body.value(u"key_name"_s).toString(), u"K\"1"_s);
-        QVERIFY(!body.contains(u"value"_s));
-        const QJsonObject envelope = body.value(u"envelope"_s).toObject();
-        QCOMPARE(envelope.value(u"algorithm"_s).toString(), u"aes-256-gcm"_s);
-        QCOMPARE(envelope.value(u"dek_ciphertext"_s).toString(), u"ZA=="_s);
-        QVERIFY(!envelope.contains(u"dek_kms_key_id"_s));
+        const QByteArray expected = "{\"values\":[{\"key_name\":\"K\\\"1\",\"ciphertext\":\"Yw==\","
+                                    "\"nonce\":\"bg==\",\"type\":\"number\"}]}";
+        QCOMPARE(fixture.server.requests().at(0).body, expected);
     }
 };
 

@@ -117,6 +117,13 @@ QUuid ScriptedControlPlane::addJob(const QString &type, const QJsonObject &paylo
     return m_jobs.emplace(job.id, job).first->first;
 }
 
+void ScriptedControlPlane::addToPayload(const QUuid &job, const QString &member,
+                                        const QJsonValue &value)
+{
+    const std::scoped_lock lock(m_mutex);
+    m_jobs.at(job).payload.insert(member, value);
+}
+
 QUuid ScriptedControlPlane::requestOf(const QUuid &job) const
 {
     const std::scoped_lock lock(m_mutex);
@@ -193,6 +200,12 @@ void ScriptedControlPlane::setLease(std::chrono::milliseconds lease)
     m_lease = lease;
 }
 
+void ScriptedControlPlane::setValuesPerResponse(qsizetype count)
+{
+    const std::scoped_lock lock(m_mutex);
+    m_valuesPerResponse = count;
+}
+
 void ScriptedControlPlane::ignoreClaimFilters()
 {
     const std::scoped_lock lock(m_mutex);
@@ -230,15 +243,10 @@ ScriptedResponse ScriptedControlPlane::respond(const ScriptedRequest &request)
     }
     if (path[0] == "heartbeat")
         return {.status = 204};
-    if (path[0] == "dek")
-        return dek();
     if (path[0] == "secrets") {
         m_reports.push_back(QJsonDocument::fromJson(request.body).object());
         return jsonResponse(200, {{u"upserted_ids"_s, QJsonArray()}});
     }
-    if (path[0] == "wraps")
-        return path.size() == 2 ? wrap(request, QUuid(QString::fromLatin1(path[1])))
-                                : post(request);
     if (path.value(1) == "claim")
         return claim(QJsonDocument::fromJson(request.body).object());
     const auto job = m_jobs.find(QUuid(QString::fromLatin1(path.value(1))));
@@ -264,6 +272,13 @@ ScriptedResponse ScriptedControlPlane::claim(const QJsonObject &filter)
                         {u"correlation_id"_s, core::toText(job.requestId)},
                         {u"claim_id"_s, core::toText(job.claimId)},
                         {u"claim_expires_at"_s, QString::fromLatin1(core::toTextT9(end))}};
+    if (job.type == u"read" && filter.contains(u"public_key"_s)) {
+        job.dataKey = viewOf(crypto::SystemRandom().bytes(32)).toByteArray();
+        claimed.insert(u"data_key"_s,
+                       envelopeJson(crypto::sealEnvelope(decoded(filter, u"public_key"_s),
+                                                         secretFrom(job.dataKey))
+                                        .value()));
+    }
     if (job.write)
         claimed.insert(u"earlier_write"_s, *job.write);
     return jsonResponse(200, claimed);
@@ -277,8 +292,16 @@ ScriptedResponse ScriptedControlPlane::ofJob(const ScriptedRequest &request, Job
     const QJsonObject body = QJsonDocument::fromJson(request.body).object();
     if (verb == "write") {
         job.write = body;
-        return {.status = 204};
+        job.write->remove(u"return_values"_s);
+        return body.value(u"return_values"_s).toBool() ? values(job, 0)
+                                                       : ScriptedResponse{.status = 204};
     }
+    if (request.method == "GET")
+        return values(job, verb.split('=').value(1).toInt());
+    if (!takeValues(job, body))
+        return refusal(400, u"invalid_field"_s);
+    if (verb == "values")
+        return {.status = 204};
     if (verb == "renew") {
         const core::Timestamp end{core::SystemClock().now().micros + m_lease.count() * 1000};
         return jsonResponse(200,
@@ -306,80 +329,48 @@ ScriptedResponse ScriptedControlPlane::ofJob(const ScriptedRequest &request, Job
     return {.status = 204};
 }
 
-ScriptedResponse ScriptedControlPlane::wrap(const ScriptedRequest &request, const QUuid &id)
+ScriptedResponse ScriptedControlPlane::values(const Job &job, qsizetype offset) const
 {
-    const auto found = m_wraps.find(id);
-    if (found == m_wraps.end() || !heldBy(request))
-        return refusal(409, u"claim_lost"_s);
-    const ScriptedWrap &wrap = found->second;
-    QJsonObject body{
-        {u"wrap_id"_s, core::toText(id)},
-        {u"key_name"_s, wrap.key},
-        {u"byte_length"_s, wrap.value.size()},
-        {u"content_hash"_s,
-         QString::fromLatin1(wrap.contentHash.isEmpty() ? crypto::sha256(wrap.value).toHex()
-                                                        : wrap.contentHash)},
-        {u"algorithm"_s, u"AES-256-GCM"_s}};
-    if (wrap.isPlain)
-        body.insert(u"value"_s, textOf(wrap.value));
-    if (wrap.isSealed) {
-        const auto fresh = crypto::sealEnvelope(m_agentKey, secretFrom(wrap.value));
-        if (!fresh)
-            return refusal(500, u"internal_error"_s);
-        body.insert(u"sealed"_s, envelopeJson(wrap.sealed.value_or(*fresh)));
+    const QJsonArray wraps = job.payload.value(u"wraps"_s).toArray();
+    QJsonArray values;
+    for (qsizetype at = offset; at < wraps.size() && values.size() < m_valuesPerResponse; ++at) {
+        const QString id = wraps[at][u"wrap_id"_s].toString();
+        const ScriptedWrap &wrap = m_wraps.at(QUuid(id));
+        QJsonObject value{
+            {u"wrap_id"_s, id},
+            {u"key_name"_s, wrap.key},
+            {u"byte_length"_s, wrap.value.size()},
+            {u"content_hash"_s,
+             QString::fromLatin1(wrap.contentHash.isEmpty() ? crypto::sha256(wrap.value).toHex()
+                                                            : wrap.contentHash)},
+            {u"algorithm"_s, u"AES-256-GCM"_s}};
+        if (wrap.isPlain)
+            value.insert(u"value"_s, textOf(wrap.value));
+        if (wrap.isSealed) {
+            const auto fresh = crypto::sealEnvelope(m_agentKey, secretFrom(wrap.value));
+            if (!fresh)
+                return refusal(500, u"internal_error"_s);
+            value.insert(u"sealed"_s, envelopeJson(wrap.sealed.value_or(*fresh)));
+        }
+        values.append(value);
     }
-    return jsonResponse(200, body);
+    return jsonResponse(200, {{u"values"_s, values}});
 }
 
-ScriptedResponse ScriptedControlPlane::dek()
+bool ScriptedControlPlane::takeValues(Job &job, const QJsonObject &body)
 {
-    crypto::SystemRandom random;
-    core::SecretBytes key = random.bytes(32);
-    const core::SecretBytes drawn = random.bytes(60);
-    const QByteArray wrapped(drawn.view().data(), static_cast<qsizetype>(drawn.size()));
-    const QByteArray plain(key.view().data(), static_cast<qsizetype>(key.size()));
-    m_deks[wrapped] = std::move(key);
-    return jsonResponse(201, {{u"algorithm"_s, crypto::dekAlgorithm},
-                              {u"plaintext"_s, textOf(plain)},
-                              {u"ciphertext"_s, textOf(wrapped)},
-                              {u"kms_key_id"_s, u"local:scripted"_s}});
-}
-
-ScriptedResponse ScriptedControlPlane::post(const ScriptedRequest &request)
-{
-    const QJsonObject body = QJsonDocument::fromJson(request.body).object();
-    const QJsonObject envelope = body.value(u"envelope"_s).toObject();
-    Job *job = heldBy(request);
-    if (!job || core::toText(job->requestId) != body.value(u"request_id"_s).toString())
-        return refusal(409, u"claim_lost"_s);
-    const auto dek = m_deks.find(decoded(envelope, u"dek_ciphertext"_s));
-    if (dek == m_deks.end() || envelope.value(u"dek_kms_key_id"_s) != u"local:scripted"_s)
-        return refusal(409, u"dek_spent"_s);
-    const auto value =
-        crypto::openDekEnvelope(dek->second, {.ciphertext = decoded(envelope, u"ciphertext"_s),
-                                              .nonce = decoded(envelope, u"nonce"_s)});
-    m_deks.erase(dek);
-    if (!value)
-        return refusal(400, u"invalid_field"_s);
-    if (body.value(u"key_name"_s).toString().isEmpty())
-        return jsonResponse(
-            400,
-            {{u"error"_s, u"invalid_field"_s},
-             {u"errors"_s, QJsonArray{QJsonObject{{u"pointer"_s, u"/key_name"_s},
-                                                  {u"detail"_s, u"a key must not be empty"_s}}}}});
-    job->posted[body.value(u"key_name"_s).toString()] =
-        QByteArray(value->view().data(), static_cast<qsizetype>(value->size()));
-    return jsonResponse(201, {});
-}
-
-ScriptedControlPlane::Job *ScriptedControlPlane::heldBy(const ScriptedRequest &request)
-{
-    for (auto &[id, job] : m_jobs) {
-        if (!job.claimId.isNull() && !job.end &&
-            request.header("x-claim-id") == core::toText(job.claimId).toLatin1())
-            return &job;
+    for (const QJsonValue &item : body.value(u"values"_s).toArray()) {
+        const QString key = item[u"key_name"_s].toString();
+        const auto value =
+            crypto::openDekEnvelope(secretFrom(job.dataKey),
+                                    {.ciphertext = decoded(item.toObject(), u"ciphertext"_s),
+                                     .nonce = decoded(item.toObject(), u"nonce"_s)},
+                                    key);
+        if (!value || key.isEmpty())
+            return false;
+        job.posted[key] = viewOf(*value).toByteArray();
     }
-    return nullptr;
+    return true;
 }
 
 } // namespace sb::test

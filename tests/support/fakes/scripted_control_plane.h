@@ -62,6 +62,7 @@ public:
                    const QJsonObject &config = {});
     QUuid addRead(const QString &provider, const QString &ref, const QStringList &keys);
     QUuid addJob(const QString &type, const QJsonObject &payload);
+    void addToPayload(const QUuid &job, const QString &member, const QJsonValue &value);
 
     [[nodiscard]] QUuid requestOf(const QUuid &job) const;
     /// Returns nullopt until the agent has completed the job.
@@ -81,6 +82,7 @@ public:
     /// Sets what an earlier claim has recorded for the job.
     void setRecord(const QUuid &job, const QJsonObject &write);
     void setLease(std::chrono::milliseconds lease);
+    void setValuesPerResponse(qsizetype count);
     /// Hands out every job, even for a store that the agent lacks or has paused.
     void ignoreClaimFilters();
     /// Returns the store error of each released job.
@@ -98,6 +100,7 @@ private:
         QJsonObject payload = {};
         QUuid requestId = {};
         QUuid claimId = {};
+        QByteArray dataKey = {};
         std::optional<JobEnd> end = {};
         std::optional<QJsonObject> write = {};
         std::map<QString, QByteArray> posted = {};
@@ -106,10 +109,9 @@ private:
     ScriptedResponse respond(const ScriptedRequest &request);
     ScriptedResponse claim(const QJsonObject &filter);
     ScriptedResponse ofJob(const ScriptedRequest &request, Job &job, const QByteArray &verb);
-    ScriptedResponse wrap(const ScriptedRequest &request, const QUuid &id);
-    ScriptedResponse dek();
-    ScriptedResponse post(const ScriptedRequest &request);
-    Job *heldBy(const ScriptedRequest &request);
+    ScriptedResponse values(const Job &job, qsizetype offset) const;
+    /// Returns false if a value can't be decrypted.
+    static bool takeValues(Job &job, const QJsonObject &body);
 
     const QUuid m_agentId = QUuid::createUuid();
     mutable std::mutex m_mutex;
@@ -122,8 +124,7 @@ private:
     QStringList m_storeTroubles;
     std::vector<QJsonObject> m_reports;
     std::map<QUuid, ScriptedWrap> m_wraps;
-    /// Data keys by their wrapped form. Each one is valid for one post.
-    std::map<QByteArray, core::SecretBytes> m_deks;
+    qsizetype m_valuesPerResponse = 1000;
     /// Destroyed first because it is the last member. No request can then use destroyed data.
     std::unique_ptr<ScriptedHttpServer> m_server;
 };

@@ -260,7 +260,7 @@ void TestWrapReveal::supersededValueReturnsNotFound()
 {
     ReadFixture fixture;
     storage::Transaction tx(fixture.db.database.connection());
-    QVERIFY(storage::wraps::supersede(tx, fixture.request, u"K"_s));
+    storage::wraps::supersede(tx, fixture.request, {u"K"_s});
     tx.commit();
     const QUuid later = fixture.postWrap(fixture.request, u"K"_s, "newer");
     fixture.complete(fixture.request);
