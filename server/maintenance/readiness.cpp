@@ -1,5 +1,6 @@
 #include "server/maintenance/readiness.h"
 
+#include "server/platform/database/connection.h"
 #include "server/platform/transactions/audit_event_repository.h"
 #include "server/platform/transactions/fingerprint_key_repository.h"
 #include "shared/core/secret_bytes.h"
@@ -111,6 +112,8 @@ bool Readiness::canAppendAudit() const
         const api::AuditEvent probe{
             .actor = u"system"_s, .action = u"readiness"_s, .resource = u"audit:probe"_s};
         storage::audit_events::insert(tx, {&probe, 1});
+        // The insert is only queued, and the rollback would discard it.
+        m_database.connection().flush();
         return true;
     } catch (const storage::StorageError &error) {
         if (error.isUnavailable())

@@ -75,6 +75,7 @@ namespace audit_events {
 
 /// Inserts the events, which must be ordered oldest first. The database sets the order and time,
 /// and each event gets a new ID. A null correlation ID is replaced with a random one.
+/// The statement is only queued (see Transaction::send).
 void insert(Transaction &tx, std::span<const api::AuditEvent> events);
 /// Like `insert`, but also returns the rights of the caller's session or token. They are read after
 /// the insert is done waiting for any locks. Returns nullopt if the session or token has ended.
