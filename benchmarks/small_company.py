@@ -42,9 +42,9 @@ class Company:
         """Vacuums, analyzes and checkpoints now, so that PostgreSQL doesn't do it at some point during the rounds."""
         psql(self.database, "VACUUM ANALYZE; CHECKPOINT")
 
-    def add_agent(self, provider: str) -> tuple[str, Headers]:
+    def add_agent(self, provider: str, **scope: str) -> tuple[str, Headers]:
         """Creates an agent. Returns its API path and the headers for its calls."""
-        body = {"name": f"{provider} {os.urandom(8).hex()}", "scope": {"provider_type": provider},
+        body = {"name": f"{provider} {os.urandom(8).hex()}", "scope": {"provider_type": provider} | scope,
                 "public_key": base64.b64encode(os.urandom(32)).decode(), "public_key_algorithm": "x25519"}
         agent = send(self.port, post("/api/v1/agents", self.admin, body))
         return "/api/v1/agents/" + agent["id"], {"X-Agent-Secret": agent["agent_secret"]}

@@ -49,13 +49,16 @@ class Store:
         self.company = company
         self.name = name
         self.developers = developers
-        self.path, self.headers = company.add_agent("vault")
+        self.path, self.headers = company.add_agent("vault", cluster_name=name)
         self.about = {"stores": [{"provider_type": "vault", "cluster_name": name}], "abilities": ABILITIES}
-        refs = [f"shop/{name}/{number}" for number in range(secrets)]
-        self.unchanged = iter(refs)
+        self.versions = {f"shop/{name}/{number}": "1" for number in range(secrets)}
+        self.unchanged = iter(list(self.versions))
         send(company.port, encode("POST", self.path + "/heartbeat", self.headers, self.about))
-        report = {"cluster_name": name, "provider_type": "vault", "items": [{"secret_ref": ref, "version": "1"} for ref in refs]}
-        send(company.port, encode("POST", self.path + "/secrets/bulk", self.headers, report))
+        send(company.port, self.listing(self.headers))
+
+    def listing(self, headers: Headers) -> bytes:
+        items = [{"secret_ref": ref, "version": version} for ref, version in self.versions.items()]
+        return encode("POST", self.path + "/secrets/bulk", headers, {"cluster_name": self.name, "provider_type": "vault", "items": items})
 
     def change(self, batches: int) -> Caller:
         yield encode("POST", self.path + "/heartbeat", self.headers, self.about)
@@ -64,29 +67,36 @@ class Store:
             for ref in itertools.islice(self.unchanged, BATCH):
                 body = self.company.change(ref) | {"cluster_name": self.name, "key_values": {KEYS[0]: os.urandom(16).hex()}}
                 ids.append(json.loads((yield post(REQUESTS, next(self.developers), body)))["id"])
-            yield from self.work_off("discover")
+            yield from self.work_off()
             yield from self.company.approvals(ids)
-            yield from self.work_off("patch")
+            yield from self.work_off()
 
-    def work_off(self, job_type: str) -> Caller:
+    def work_off(self) -> Caller:
+        """Runs one job for each change of a batch, and any automatic discovery in between."""
         done = 0
         while done < BATCH:
             body = yield encode("POST", self.path + "/jobs/claim", {**self.headers, "Prefer": "wait=25"}, self.about | ROOM)
-            claimed = json.loads(body) if body else {"jobs": []}
-            jobs = claimed.get("jobs", [claimed])
-            if {job["job_type"] for job in jobs} != {job_type}:
-                raise SystemExit(f"The agent expected jobs of the type “{job_type}”, but got {jobs}.")
-            for job in jobs:
+            if not body:
+                raise SystemExit(f"The agent got {done} jobs for {BATCH} changes.")
+            claimed = json.loads(body)
+            for job in claimed.get("jobs", [claimed]):
                 claim = {**self.headers, "X-Claim-Id": job["claim_id"]}
-                result = (yield from self.write(job, claim)) if job_type == "patch" else {"secret": state("1")}
+                result: dict[str, Any] = {}
+                if job["job_type"] == "patch":
+                    result = yield from self.write(job, claim)
+                elif "secret_ref" in job["payload"]:
+                    result = {"secret": state("1")}
+                else:
+                    yield self.listing(claim)
                 yield encode("POST", f"{self.path}/jobs/{job['id']}/complete", claim, {"status": "succeeded"} | result)
-            done += len(jobs)
+                done += bool(result)
 
     def write(self, job: dict[str, Any], claim: Headers) -> Generator[bytes, bytes, dict[str, Any]]:
         """Returns the job's result. The baseline doesn't return the values, so its agent fetches each one."""
         if not (yield encode("POST", f"{self.path}/jobs/{job['id']}/write", claim, {"version": "1", "exists": True, "with_values": True})):
             for wrap in job["payload"]["wraps"]:
                 yield encode("GET", f"{self.path}/wraps/{wrap['wrap_id']}", claim)
+        self.versions[job["payload"]["target_secret_ref"]] = "2"
         return {"secret_before": state("1"), "secret": state("2"), "version_before": "1", "version_after": "2", "unchanged_keys": []}
 
 
