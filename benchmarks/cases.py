@@ -145,16 +145,21 @@ def claim_and_complete(company: Company, total: int) -> Round:
     # Queue some spare jobs, so that no claim has to wait in the last round.
     send_all(company.port, company.approvals(company.submit(max(SECRETS, total + 100))))
     company.analyze()
-    claim = encode("POST", company.agent_path + "/jobs/claim", {**company.agent, "Prefer": "wait=25"}, AGENT)
+    claims = {room: encode("POST", company.agent_path + "/jobs/claim", {**company.agent, "Prefer": "wait=25"},
+                           {**AGENT, "max_jobs": room, "max_patches": 4, "running_patches": []}) for room in range(1, 5)}
     result = {"status": "succeeded", "version_before": "1", "version_after": "2"}
 
     def agent(turns: Iterator[int]) -> Caller:
-        for _ in turns:
-            body = yield claim
+        room = 0
+        while room := room + len(list(itertools.islice(turns, len(claims) - room))):
+            body = yield claims[room]
             if not body:
                 raise SystemExit("The agent got no job, although the queue has some.")
-            job = json.loads(body)
-            yield encode("POST", f"{company.agent_path}/jobs/{job['id']}/complete", {**company.agent, "X-Claim-Id": job["claim_id"]}, result)
+            claimed = json.loads(body)
+            # The baseline ignores max_jobs, and returns a single job.
+            for job in claimed.get("jobs", [claimed]):
+                room -= 1
+                yield encode("POST", f"{company.agent_path}/jobs/{job['id']}/complete", {**company.agent, "X-Claim-Id": job["claim_id"]}, result)
 
     def agents(count: int) -> list[Caller]:
         turns = iter(range(count))

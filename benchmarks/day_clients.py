@@ -22,8 +22,9 @@ CLAIM = "POST agents/{id}/jobs/claim, held"
 MAX_TO_NOTIFY = 50
 # While events report every change, a window only does a full reload at this interval.
 LOAD_SECONDS = 300
-# The defaults of SB_CLAIM_CONCURRENCY and SB_CLAIM_INTERVAL.
-JOBS_AT_ONCE = 4
+# The defaults of SB_CLAIM_CONCURRENCY, SB_WRITE_CONCURRENCY and SB_CLAIM_INTERVAL.
+JOBS_AT_ONCE = 16
+PATCHES_AT_ONCE = 4
 CLAIM_PAUSE_SECONDS = 5
 
 Load = Callable[[], Awaitable[object]]
@@ -507,7 +508,7 @@ class RunningAgent:
         self.traffic = traffic
         self.agent = agent
         self.client = Client(traffic)
-        self.room = asyncio.Semaphore(JOBS_AT_ONCE)
+        self.running: dict[asyncio.Future[Any], dict[str, Any]] = {}
         # When each request's job arrived, and whether it has completed.
         self.claimed_at: dict[str, float] = {}
         self.completed: dict[str, asyncio.Event] = {}
@@ -518,13 +519,15 @@ class RunningAgent:
 
     async def claim_jobs(self) -> None:
         while True:
-            # Waits until the agent may run another job.
-            async with self.room:
-                began = time.monotonic()
-                body = await self.client.send(self.agent.claim(), CLAIM)
-            if body:
-                await self.room.acquire()
-                self.traffic.start(self.work(json.loads(body))).add_done_callback(lambda _: self.room.release())
+            self.running = {task: job for task, job in self.running.items() if not task.done()}
+            if len(self.running) == JOBS_AT_ONCE:
+                await asyncio.wait(self.running, return_when=asyncio.FIRST_COMPLETED)
+                continue
+            patches = [job["id"] for job in self.running.values() if job["job_type"] == "patch"]
+            claim = self.agent.claim(max_jobs=JOBS_AT_ONCE - len(self.running), max_patches=PATCHES_AT_ONCE, running_patches=patches)
+            began = time.monotonic()
+            if body := await self.client.send(claim, CLAIM):
+                self.running |= {self.traffic.start(self.work(job)): job for job in json.loads(body)["jobs"]}
             elif time.monotonic() - began < 1:
                 await asyncio.sleep(CLAIM_PAUSE_SECONDS)
 

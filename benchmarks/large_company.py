@@ -93,9 +93,10 @@ class Agent:
     def heartbeat(self) -> bytes:
         return encode("POST", self.path + "/heartbeat", self.headers, self.about)
 
-    def claim(self, wait_seconds: int = 12) -> bytes:
+    def claim(self, wait_seconds: int = 12, **room: Any) -> bytes:
+        """Claims one job, or a list of jobs if `room` has max_jobs."""
         return encode("POST", self.path + "/jobs/claim", {**self.headers, "Prefer": f"wait={wait_seconds}"},
-                      self.about | {"public_key": base64.b64encode(PUBLIC_KEY).decode()})
+                      self.about | room | {"public_key": base64.b64encode(PUBLIC_KEY).decode()})
 
     def work(self, job: dict[str, Any]) -> Caller:
         """Makes all calls for a claimed job. The last one completes it."""

@@ -1,7 +1,9 @@
 #include "agent/app/agent.h"
 
 #include "agent/lock/lock_guard.h"
+#include "agent/providers/kept_clients.h"
 #include "shared/api/database_user.h"
+#include "shared/client/await.h"
 #include "shared/core/build_version.h"
 #include "shared/core/uuid_text.h"
 #include "shared/crypto/key_match.h"
@@ -61,6 +63,7 @@ Agent::Agent(const AgentConfig &config, const crypto::X25519KeyPair &keys, Store
                    .stores = m_stores,
                    .privateKey = m_keys.privateKey,
                    .random = m_random,
+                   .workers = m_workers,
                    .lock = m_lock.get()},
       m_http(config.transport),
       m_api(m_http, config.endpoint, config.agentId, config.agentSecret.clone()),
@@ -73,11 +76,12 @@ Agent::Agent(const AgentConfig &config, const crypto::X25519KeyPair &keys, Store
             m_identity = std::move(*identity);
     }
     if (config.reportsKeyNames)
-        m_api.addAbility(u"inspect"_s);
-    m_api.setPublicKey(m_keys.publicKey);
-    m_api.addAbility(m_lock ? u"orders"_s : api::deleteAbility.toString());
+        m_abilities.append(u"inspect"_s);
+    m_abilities.append(m_lock ? u"orders"_s : api::deleteAbility.toString());
     if (hasDatabaseUsers(m_stores))
-        m_api.addAbility(api::databaseUsersAbility.toString());
+        m_abilities.append(api::databaseUsersAbility.toString());
+    m_api.addAbilities(m_abilities);
+    m_api.setPublicKey(m_keys.publicKey);
     m_nextClaim.setSingleShot(true);
     connect(&m_lockCheck, &QTimer::timeout, this, &Agent::checkLock);
     connect(&m_beat, &QTimer::timeout, this, &Agent::beat);
@@ -87,6 +91,9 @@ Agent::Agent(const AgentConfig &config, const crypto::X25519KeyPair &keys, Store
 
 Agent::~Agent()
 {
+    m_beatStop.request_stop();
+    if (m_beatDone.valid())
+        m_beatDone.wait();
     for (RunningJob *running : m_running.keys()) {
         running->disconnect(this);
         running->abandon();
@@ -256,29 +263,51 @@ void Agent::beat()
     // waiting.
     for (client::ServedStore &store : stores)
         store.trouble = m_lockFault.isEmpty() ? store.trouble : m_lockFault;
-    m_api.heartbeat(core::versionWord(), stores, m_callContext.get(),
-                    [this](const ApiResult<std::optional<std::chrono::seconds>> &response) {
-                        if (response)
-                            keepSecret();
-                        else
-                            tryOtherSecret(response.error());
-                        m_metrics.countHeartbeat(response ? u"ok"_s : u"error"_s);
-                        // A 401 only marks the agent as not ready. The agent keeps running, because
-                        // its secret can become valid again after a database restore. Other errors
-                        // leave readiness unchanged.
-                        if (response || response.error().status == 401)
-                            m_isReady = response.has_value();
-                        if (!response)
-                            noteResponse(u"heartbeat"_s,
-                                         u"Could not send the heartbeat to the server."_s,
-                                         response.error());
-                        else
-                            m_beat.start(*response ? std::chrono::milliseconds(**response)
-                                                   : m_config.heartbeatInterval);
-                        m_isBeating = false;
-                        if (m_isNextBeatDue)
-                            beat();
-                    });
+    sendBeat(stores);
+}
+
+void Agent::sendBeat(const std::vector<client::ServedStore> &stores)
+{
+    const auto secret = std::make_shared<core::SecretBytes>(m_secret.clone());
+    m_beatDone = m_workers.run([this, stores, secret, transport = m_transport] {
+        KeptClient http(&m_jobContext, transport, serverIdleLimit);
+        client::AgentApi api(http.client(), m_config.endpoint, m_config.agentId, secret->clone());
+        api.addAbilities(m_abilities);
+        api.setPublicKey(m_keys.publicKey);
+        const auto response = client::await<std::optional<std::chrono::seconds>>(
+            [&](QObject *context, const auto &done) {
+                api.heartbeat(core::versionWord(), stores, context, done);
+            },
+            m_beatStop.get_token());
+        return Workers::Announcement([this, response] {
+            QMetaObject::invokeMethod(
+                this, [this, response] { handleBeat(response); }, Qt::QueuedConnection);
+        });
+    });
+}
+
+void Agent::handleBeat(const ApiResult<std::optional<std::chrono::seconds>> &response)
+{
+    if (m_isStopping)
+        return;
+    if (response)
+        keepSecret();
+    else
+        tryOtherSecret(response.error());
+    m_metrics.countHeartbeat(response ? u"ok"_s : u"error"_s);
+    // A 401 only marks the agent as not ready. The agent keeps running, because its secret can
+    // become valid again after a database restore. Other errors leave readiness unchanged.
+    if (response || response.error().status == 401)
+        m_isReady = response.has_value();
+    if (!response)
+        noteResponse(u"heartbeat"_s, u"Could not send the heartbeat to the server."_s,
+                     response.error());
+    else
+        m_beat.start(*response ? std::chrono::milliseconds(**response)
+                               : m_config.heartbeatInterval);
+    m_isBeating = false;
+    if (m_isNextBeatDue)
+        beat();
 }
 
 void Agent::claimAfter(std::chrono::milliseconds pause)
@@ -308,6 +337,17 @@ void Agent::noteStore(const QString &name, bool isWell)
     claimAfter(0ms);
 }
 
+client::JobRoom Agent::room() const
+{
+    client::JobRoom room{.maxJobs = m_config.concurrency - static_cast<int>(m_running.size()),
+                         .maxPatches = m_config.writeConcurrency};
+    for (const RunningJob *running : m_running.keys()) {
+        if (running->job().jobType == "patch"_L1)
+            room.runningPatches.push_back(running->job().claim.jobId);
+    }
+    return room;
+}
+
 void Agent::claim()
 {
     if (m_isStopping || m_isClaiming || !m_watch.isAnyServing() || !m_lockFault.isEmpty() ||
@@ -316,16 +356,14 @@ void Agent::claim()
     m_isClaiming = true;
     QElapsedTimer since;
     since.start();
-    m_api.claim(m_watch.isAnyFaulty() ? shortClaimWait : claimWait, m_watch.servedInClaim(),
-                m_callContext.get(),
-                [this, since](const ApiResult<std::optional<ClaimedJob>> &response) {
+    m_api.claim(m_watch.isAnyFaulty() ? shortClaimWait : claimWait, m_watch.servedInClaim(), room(),
+                m_callContext.get(), [this, since](ApiResult<std::vector<ClaimedJob>> response) {
                     m_isClaiming = false;
-                    handleClaim(response, std::chrono::milliseconds(since.elapsed()));
+                    handleClaim(std::move(response), std::chrono::milliseconds(since.elapsed()));
                 });
 }
 
-void Agent::handleClaim(const ApiResult<std::optional<ClaimedJob>> &response,
-                        std::chrono::milliseconds took)
+void Agent::handleClaim(ApiResult<std::vector<ClaimedJob>> response, std::chrono::milliseconds took)
 {
     if (!response) {
         m_metrics.countClaim(u"error"_s);
@@ -336,19 +374,16 @@ void Agent::handleClaim(const ApiResult<std::optional<ClaimedJob>> &response,
         return;
     }
     m_claimBackoff.reset();
-    m_metrics.countClaim(*response ? u"job"_s : u"idle"_s);
-    if (*response) {
-        run(**response);
-        claimAfter(0ms);
-        return;
-    }
-    claimAfter(took < noWait ? m_config.claimInterval : 0ms);
+    m_metrics.countClaim(response->empty() ? u"idle"_s : u"job"_s);
+    for (ClaimedJob &job : *response)
+        run(std::move(job));
+    claimAfter(response->empty() && took < noWait ? m_config.claimInterval : 0ms);
 }
 
-void Agent::run(const ClaimedJob &job)
+void Agent::run(ClaimedJob job)
 {
     logJob(LogLevel::Info, u"claimed", job);
-    auto *running = new RunningJob(m_jobContext, m_api, job);
+    auto *running = new RunningJob(m_jobContext, m_api, std::move(job));
     m_running.insert(running, true);
     m_metrics.setRunningJobs(static_cast<int>(m_running.size()));
     connect(running, &RunningJob::troubled, this,
@@ -392,6 +427,7 @@ void Agent::stop()
     m_nextClaim.stop();
     m_lockCheck.stop();
     m_callContext.reset();
+    m_beatStop.request_stop();
     if (m_running.isEmpty()) {
         QMetaObject::invokeMethod(this, &Agent::stopped, Qt::QueuedConnection);
         return;

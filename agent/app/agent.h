@@ -67,12 +67,16 @@ private:
     /// Reads the lock file, and reports it to the server if it has changed.
     void checkLock();
     void beat();
+    /// Sends the heartbeat from a worker, which keeps its connection open for the next job.
+    void sendBeat(const std::vector<client::ServedStore> &stores);
+    void handleBeat(const client::ApiResult<std::optional<std::chrono::seconds>> &response);
+    [[nodiscard]] client::JobRoom room() const;
     void claim();
     void claimAfter(std::chrono::milliseconds pause);
-    void handleClaim(const client::ApiResult<std::optional<client::ClaimedJob>> &response,
+    void handleClaim(client::ApiResult<std::vector<client::ClaimedJob>> response,
                      std::chrono::milliseconds took);
     void noteStore(const QString &name, bool isWell);
-    void run(const client::ClaimedJob &job);
+    void run(client::ClaimedJob job);
     void finish(RunningJob *running, JobOutcome outcome, const QString &error);
     void abandonAll();
     void noteResponse(const QString &call, const QString &message, const client::ApiError &error);
@@ -93,6 +97,9 @@ private:
     /// When this expires, the lock file is reported again, in case the server's database was
     /// restored.
     QDeadlineTimer m_lockReportEnd;
+    /// What this agent can do beyond the abilities that AgentApi always reports.
+    QStringList m_abilities;
+    Workers m_workers;
     JobContext m_jobContext;
     client::HttpClient m_http;
     client::AgentApi m_api;
@@ -104,6 +111,8 @@ private:
     QTimer m_lockCheck;
     /// Context object of all pending calls. stop() destroys it, which cancels them.
     std::unique_ptr<QObject> m_callContext;
+    std::stop_source m_beatStop;
+    std::future<void> m_beatDone;
     bool m_isBeating = false;
     bool m_isNextBeatDue = false;
     bool m_isClaiming = false;

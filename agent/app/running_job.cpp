@@ -2,6 +2,7 @@
 
 #include "agent/jobs/discovery.h"
 #include "agent/lock/locked_jobs.h"
+#include "agent/providers/kept_clients.h"
 #include "agent/providers/retry.h"
 
 #include <algorithm>
@@ -61,10 +62,14 @@ RunningJob::RunningJob(const JobContext &jobContext, const client::AgentApi &api
     connect(&m_renewal, &QTimer::timeout, this, &RunningJob::renew);
     connect(&m_leaseEnd, &QTimer::timeout, this, &RunningJob::loseLease);
     setLease(BootClock::now(), m_job.leaseLeft);
-    m_thread = std::jthread([this](const std::stop_token &stop) { work(stop); });
+    m_done = jobContext.workers.run([this] { return work(m_stop.get_token()); });
 }
 
-RunningJob::~RunningJob() = default;
+RunningJob::~RunningJob()
+{
+    abandon();
+    m_done.wait();
+}
 
 QString RunningJob::store() const
 {
@@ -78,7 +83,7 @@ QString RunningJob::store() const
 
 void RunningJob::abandon()
 {
-    m_thread.request_stop();
+    m_stop.request_stop();
 }
 
 void RunningJob::setLease(BootClock::time_point since, std::chrono::milliseconds lease)
@@ -119,8 +124,8 @@ void RunningJob::loseLease()
     abandon();
 }
 
-/// Runs in the job's own thread.
-void RunningJob::work(const std::stop_token &stop)
+/// Runs in the worker's thread.
+Workers::Announcement RunningJob::work(const std::stop_token &stop)
 {
     JobOutcome outcome = JobOutcome::Lost;
     core::Error error;
@@ -130,9 +135,11 @@ void RunningJob::work(const std::stop_token &stop)
         // No outcome is reported. After the lease ends, the server gives the job to another agent.
         error.message = QString::fromUtf8(fault.what());
     }
-    QMetaObject::invokeMethod(
-        this, [this, outcome, error] { Q_EMIT finished(outcome, error.message); },
-        Qt::QueuedConnection);
+    return [this, outcome, error] {
+        QMetaObject::invokeMethod(
+            this, [this, outcome, error] { Q_EMIT finished(outcome, error.message); },
+            Qt::QueuedConnection);
+    };
 }
 
 core::Result<JobResult> RunningJob::execute(const client::AgentApi &api,
@@ -153,14 +160,16 @@ core::Result<JobResult> RunningJob::execute(const client::AgentApi &api,
 
 JobOutcome RunningJob::carryOut(const std::stop_token &stop, core::Error &error)
 {
-    client::HttpClient http(m_transport);
-    const client::AgentApi api(http, m_jobContext.config.endpoint, m_jobContext.config.agentId,
-                               m_agentSecret.clone());
+    KeptClient http(&m_jobContext, m_transport, serverIdleLimit);
+    const client::AgentApi api(http.client(), m_jobContext.config.endpoint,
+                               m_jobContext.config.agentId, m_agentSecret.clone());
     const auto result = execute(api, stop);
     if (result && result->isReported)
         return JobOutcome::Succeeded;
     if (!result)
         error = result.error();
+    if (stop.stop_requested())
+        http.discard();
     if (!result && error.code == core::ErrorCode::NotInLock)
         QMetaObject::invokeMethod(
             this, [this, error] { Q_EMIT refused(error.message); }, Qt::QueuedConnection);

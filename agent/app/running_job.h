@@ -1,6 +1,7 @@
-// A running job: the thread that executes it, and the renewal of its lease.
+// A running job: its execution in a worker thread, and the renewal of its lease.
 #pragma once
 
+#include "agent/app/workers.h"
 #include "agent/config/agent_config.h"
 #include "agent/jobs/job_execution.h"
 #include "agent/providers/boot_clock.h"
@@ -8,7 +9,8 @@
 
 #include <atomic>
 #include <chrono>
-#include <thread>
+#include <future>
+#include <stop_token>
 
 #include <QObject>
 #include <QTimer>
@@ -37,6 +39,7 @@ struct JobContext
     const Stores &stores;
     const core::SecretBytes &privateKey;
     crypto::RandomSource &random;
+    Workers &workers;
     /// Null if the agent has no lock file.
     LockGuard *lock = nullptr;
 };
@@ -48,7 +51,7 @@ class RunningJob : public QObject
 public:
     /// Starts the job at once. `api` belongs to the calling thread, which renews the lease.
     RunningJob(const JobContext &jobContext, const client::AgentApi &api, client::ClaimedJob job);
-    /// Waits for the thread to end.
+    /// Abandons the job, and waits until its worker is done with it.
     ~RunningJob() override;
 
     [[nodiscard]] const client::ClaimedJob &job() const { return m_job; }
@@ -72,7 +75,7 @@ private:
     void setLease(BootClock::time_point since, std::chrono::milliseconds lease);
     void renew();
     void loseLease();
-    void work(const std::stop_token &stop);
+    [[nodiscard]] Workers::Announcement work(const std::stop_token &stop);
     [[nodiscard]] core::Result<JobResult> execute(const client::AgentApi &api,
                                                   const std::stop_token &stop);
     [[nodiscard]] JobOutcome carryOut(const std::stop_token &stop, core::Error &error);
@@ -97,7 +100,8 @@ private:
     /// True once the work is done and its outcome is being reported. Losing the lease doesn't
     /// interrupt the report.
     std::atomic<bool> m_isReporting = false;
-    std::jthread m_thread;
+    std::stop_source m_stop;
+    std::future<void> m_done;
 };
 
 /// Returns the name used in metrics and logs.

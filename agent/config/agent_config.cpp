@@ -215,6 +215,8 @@ void readCadence(SettingSource &settings, AgentConfig &config)
     config.claimInterval =
         settings.duration(u"SB_CLAIM_INTERVAL"_s, config.claimInterval, 10ms, 10min);
     config.concurrency = settings.number(u"SB_CLAIM_CONCURRENCY"_s, config.concurrency, 1, 64);
+    config.writeConcurrency =
+        settings.number(u"SB_WRITE_CONCURRENCY"_s, config.writeConcurrency, 1, 64);
     config.shutdownGrace = settings.duration(u"SB_SHUTDOWN_GRACE"_s, config.shutdownGrace, 0s, 1h);
     config.logLevel = static_cast<process::LogLevel>(
         settings.oneOf(u"LOG_LEVEL"_s, {u"debug"_s, u"info"_s, u"warn"_s, u"error"_s}, 1));
@@ -351,6 +353,7 @@ const QMap<QString, QString> &variablesByFlag()
                                         u"SB_HEARTBEAT_INTERVAL"_s,
                                         u"SB_CLAIM_INTERVAL"_s,
                                         u"SB_CLAIM_CONCURRENCY"_s,
+                                        u"SB_WRITE_CONCURRENCY"_s,
                                         u"SB_SHUTDOWN_GRACE"_s,
                                         u"SB_OUTBOUND_NO_PROXY"_s,
                                         u"SB_OUTBOUND_PROXY_NAMES"_s,

@@ -50,7 +50,10 @@ struct AgentConfig : StoreSettings
     std::chrono::milliseconds heartbeatInterval{30'000};
     /// Pause after a claim for which the server returned no job without waiting.
     std::chrono::milliseconds claimInterval{5'000};
-    int concurrency = 4;
+    int concurrency = 16;
+    /// How many of the concurrent jobs may be changes. Stores limit writes more strictly than
+    /// reads.
+    int writeConcurrency = 4;
     std::chrono::milliseconds shutdownGrace{15'000};
     process::LogLevel logLevel = process::LogLevel::Info;
     /// If true, the agent reports key names to the server, which may also ask for the key names of

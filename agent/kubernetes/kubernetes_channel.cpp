@@ -84,15 +84,16 @@ Result<void> KubernetesChannel::logIn(const std::stop_token &stop)
     if (!access)
         return failure(access);
     m_access = std::move(*access);
-    m_http = std::make_unique<client::HttpClient>(client::TransportSettings{
-        .caCertificates = m_access.authorities,
-        .tlsServerName = m_access.tlsServerName,
-        .clientCertificates = m_access.certificates,
-        .clientKey = m_access.key,
-        .userAgent = QByteArray("sb-agent/") + core::version,
-        .settingNames = {.authorities = u"certificate-authority in the kubeconfig"_s,
-                         .serverName = u"tls-server-name in the kubeconfig"_s},
-        .proxyRouteTo = proxyRouteToStore});
+    m_http.emplace(&m_login,
+                   client::TransportSettings{
+                       .caCertificates = m_access.authorities,
+                       .tlsServerName = m_access.tlsServerName,
+                       .clientCertificates = m_access.certificates,
+                       .clientKey = m_access.key,
+                       .userAgent = QByteArray("sb-agent/") + core::version,
+                       .settingNames = {.authorities = u"certificate-authority in the kubeconfig"_s,
+                                        .serverName = u"tls-server-name in the kubeconfig"_s},
+                       .proxyRouteTo = proxyRouteToStore});
     return {};
 }
 
@@ -116,9 +117,10 @@ Result<HttpResponse> KubernetesChannel::sendOnce(const KubernetesCall &call,
                                      "Bearer " + viewOf(m_access.token).toByteArray());
     auto response = client::await<HttpResponse>(
         [&](QObject *context, client::HttpCallback callback) {
-            m_http->send(request, context, std::move(callback));
+            m_http->client().send(request, context, std::move(callback));
         },
         stop);
+    m_http->noteResponse(response);
     if (response)
         return std::move(*response);
     const QString why =

@@ -2,9 +2,9 @@
 #pragma once
 
 #include "agent/kubernetes/kubernetes_login.h"
-#include "shared/client/http_client.h"
+#include "agent/providers/kept_clients.h"
 
-#include <memory>
+#include <optional>
 
 namespace sb::agent {
 
@@ -19,7 +19,8 @@ struct KubernetesCall
     QByteArray accept = QByteArrayLiteral("application/json");
 };
 
-/// A connection to the API server, which stays open between calls. Not thread-safe.
+/// A connection to the API server, which stays open between calls. In a worker thread, the next
+/// channel with the same login reuses it. Not thread-safe.
 class KubernetesChannel
 {
 public:
@@ -42,7 +43,7 @@ private:
 
     KubernetesLogin &m_login;
     KubernetesAccess m_access;
-    std::unique_ptr<client::HttpClient> m_http;
+    std::optional<KeptClient> m_http;
 };
 
 /// Converts an error response. `action` completes the sentence `Kubernetes does not allow the agent

@@ -47,9 +47,9 @@ Result<HttpResponse> resultOf(client::ApiResult<HttpResponse> response, bool has
 } // namespace
 
 VaultChannel::VaultChannel(const VaultSettings &settings)
-    : m_settings(settings), m_http({.caCertificates = settings.caCertificates,
-                                    .userAgent = QByteArray("sb-agent/") + core::version,
-                                    .proxyRouteTo = proxyRouteToStore})
+    : m_settings(settings), m_http(&settings, {.caCertificates = settings.caCertificates,
+                                               .userAgent = QByteArray("sb-agent/") + core::version,
+                                               .proxyRouteTo = proxyRouteToStore})
 {}
 
 client::HttpRequest VaultChannel::requestFor(const VaultCall &call, const SecretBytes &token) const
@@ -76,12 +76,13 @@ client::HttpRequest VaultChannel::requestFor(const VaultCall &call, const Secret
 Result<HttpResponse> VaultChannel::send(const VaultCall &call, const SecretBytes &token,
                                         const std::stop_token &stop)
 {
-    return resultOf(client::await<HttpResponse>(
-                        [&](QObject *context, client::HttpCallback callback) {
-                            m_http.send(requestFor(call, token), context, std::move(callback));
-                        },
-                        stop),
-                    call.hasSideEffects);
+    auto response = client::await<HttpResponse>(
+        [&](QObject *context, client::HttpCallback callback) {
+            m_http.client().send(requestFor(call, token), context, std::move(callback));
+        },
+        stop);
+    m_http.noteResponse(response);
+    return resultOf(std::move(response), call.hasSideEffects);
 }
 
 std::vector<Result<HttpResponse>> VaultChannel::sendAll(const std::vector<VaultCall> &calls,
@@ -97,9 +98,10 @@ std::vector<Result<HttpResponse>> VaultChannel::sendAll(const std::vector<VaultC
     (void)client::await<void>(
         [&](QObject *context, const auto &done) {
             for (std::size_t at = 0; at < calls.size(); ++at) {
-                m_http.send(
+                m_http.client().send(
                     requestFor(calls[at], token), context,
-                    [&responses, &open, at, done](client::ApiResult<HttpResponse> response) {
+                    [this, &responses, &open, at, done](client::ApiResult<HttpResponse> response) {
+                        m_http.noteResponse(response);
                         responses[at] = resultOf(std::move(response));
                         if (--open == 0)
                             done({});

@@ -1,8 +1,8 @@
 // Sends calls to HashiCorp Vault or OpenBao and interprets their responses.
 #pragma once
 
+#include "agent/providers/kept_clients.h"
 #include "agent/vault/vault_settings.h"
-#include "shared/client/http_client.h"
 #include "shared/codec/json_reader.h"
 #include "shared/outbound/vault/session.h"
 
@@ -32,8 +32,8 @@ struct VaultCall
     bool hasSideEffects = false;
 };
 
-/// A client for Vault that keeps its connections open, because a listing needs thousands of calls.
-/// Not thread-safe.
+/// A client for Vault that keeps its connections open. In a worker thread, the next channel with
+/// the same settings reuses them. Not thread-safe.
 class VaultChannel
 {
 public:
@@ -63,7 +63,7 @@ private:
                                                  const core::SecretBytes &token) const;
 
     const VaultSettings &m_settings;
-    client::HttpClient m_http;
+    KeptClient m_http;
 };
 
 /// Returns a sender with its own channel. `settings` must outlive it.

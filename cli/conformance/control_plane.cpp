@@ -237,10 +237,18 @@ PlainResponse ControlPlane::claim(const PlainRequest &request)
         if (!m_abilities.contains(ability.toString()))
             m_abilities.append(ability.toString());
     }
+    const auto isRunning = [this](const QJsonValue &id) {
+        const auto found = m_jobs.find(QUuid(id.toString()));
+        return found != m_jobs.end() && isLive(found->second, {});
+    };
+    const bool takesPatches =
+        !claimBody.value(u"max_patches"_s).isDouble() ||
+        std::ranges::count_if(claimBody.value(u"running_patches"_s).toArray(), isRunning) <
+            claimBody.value(u"max_patches"_s).toInt();
     const auto next = std::find_if(m_queue.begin(), m_queue.end(), [&](const QUuid &id) {
         const Job &job = m_jobs.at(id);
         const QJsonValue provider = job.payload.value(u"target_provider_type"_s);
-        return !isPaused(claimBody, provider, job.type);
+        return !isPaused(claimBody, provider, job.type) && (takesPatches || job.type != "patch"_L1);
     });
     if (next == m_queue.end())
         return {.status = 204};
@@ -265,6 +273,8 @@ PlainResponse ControlPlane::claim(const PlainRequest &request)
     }
     if (job.earlierVersion)
         response.body.insert(u"earlier_write"_s, QJsonObject{{u"version"_s, *job.earlierVersion}});
+    if (claimBody.value(u"max_jobs"_s).isDouble())
+        response.body = QJsonObject{{u"jobs"_s, QJsonArray{response.body}}};
     return response;
 }
 

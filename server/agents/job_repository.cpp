@@ -97,7 +97,7 @@ const QString isReady = uR"(
                      WHEN other.created_at <> c.created_at THEN other.created_at < c.created_at
                      ELSE (sb_decided_at(other.request_id), other.id) < (sb_decided_at(c.request_id), c.id) END)))"_s;
 
-/// The query that assigns one job to an agent. The names in parentheses are the CTEs and SQL
+/// The query that assigns jobs to an agent. The names in parentheses are the CTEs and SQL
 /// fragments that implement each rule.
 ///
 /// Which jobs are for this agent:
@@ -120,26 +120,31 @@ const QString isReady = uR"(
 ///     A queued patch also waits for the queued patches of its secret that became due earlier.
 ///     Patches that became due at the same time run in the order they were approved.
 /// 11. A read waits for the patches of its secret that became due no later than the read, unless no
-///     agent can take the first of these patches (sb_waits_for_change).
+///     agent can take the first of these patches (sb_waits_for_change). An agent that only lacks
+///     room still counts as able to take it. A patch in the same claim hasn't finished either.
 ///
 /// Which of these jobs the agent gets:
 /// 12. The job is queued, or its claim has lapsed. A lapsed job must be below the limits for both
 ///     attempts and unused claims (`served`).
-/// 13. The job that became due first is taken, whether queued or lapsed (`heads`, `next`). Jobs for
-///     the same agents form a lane, so rules 2 to 7 are only checked for one queued job per lane.
-/// 14. If another transaction has locked that job, the claim doesn't wait. It tries the later jobs
-///     in the same lane, and then the other lanes (`next`).
+/// 13. The jobs that became due first are taken, whether queued or lapsed, as far as the agent has
+///     room (`room`, `ready`, `ranked`). Jobs for the same agents form a lane, so rules 2 to 7 are
+///     only checked for one queued job per lane.
+/// 14. If another transaction has locked one of these jobs, the claim doesn't wait. It tries the
+///     later jobs in the same lane, and then the other lanes (`heads`, `next`).
 /// 15. If two claims take patches of one secret at once, the unique index
 ///     sync_jobs_one_claim_per_secret makes one claim fail.
 ///
 /// What the claim changes:
 /// 16. The agent's row is locked to block a revocation, and is reread if one got there first
 ///     (`held`). Nothing is locked while there is no job for the agent.
-/// 17. The job gets a new lease. A lapsed claim that was never used is counted in `idle_claims`.
+/// 17. Each job gets a new lease. A lapsed claim that was never used is counted in `idle_claims`.
 ///     A used claim was counted in `attempts` at its first use. A read records whether it ran ahead
 ///     of an unfinished patch (`claimed`).
 /// 18. The request's values are kept for at least as long as the workflow allows for a claimed job
 ///     (`kept`).
+///
+/// The limits come from `room` instead of directly from the parameters. Otherwise a plan for the
+/// given values would look cheaper than the generic one, and every claim would be planned again.
 const QString claimPattern = uR"(
         WITH RECURSIVE me AS (
             SELECT a.id, a AS agent, coalesce(:stores::jsonb, a.stores) AS stores FROM agents a WHERE a.id = :agent AND a.status <> 'revoked'
@@ -149,8 +154,12 @@ const QString claimPattern = uR"(
             FROM me JOIN served_stores s ON s.agent_id = me.id
             CROSS JOIN LATERAL sb_report_of(me.stores, s.provider_type, s.reported_name) AS told (report)
             WHERE :stores::jsonb IS NULL OR told.report IS NOT NULL
+        ), room AS MATERIALIZED (
+            SELECT :max_jobs::integer AS jobs, greatest(least(:max_jobs::integer, :max_patches::integer - count(*)), 0) AS patches
+            FROM jsonb_array_elements_text(:running::jsonb) AS running (id)
+            WHERE (SELECT j.status = 'claimed' AND j.claimed_by = :agent AND j.claim_expires_at > now() FROM sync_jobs j WHERE j.id = running.id::uuid)
         ), %firsts, served AS MATERIALIZED (
-            SELECT c.lane, c.id, c.status, c.created_at
+            SELECT c.lane, c.id, c.status, c.created_at, c.job_type = 'patch' AS is_patch
             FROM (SELECT * FROM lanes
                   UNION ALL
                   SELECT %columns FROM sync_jobs c
@@ -158,15 +167,23 @@ const QString claimPattern = uR"(
                     AND c.idle_claims + (NOT c.claim_used)::integer < :max_idle_claims AND %ready
                   OFFSET 0) c
             CROSS JOIN me WHERE %mine
-        ), heads AS (
-            SELECT served.lane, head.created_at, head.id
+        ), ready AS (
+            SELECT served.lane, served.is_patch, queued.created_at, queued.id
             FROM served CROSS JOIN LATERAL (
                 SELECT c.created_at, c.id FROM sync_jobs c
                 WHERE c.status = 'queued' AND %lane = served.lane AND %ready
-                ORDER BY c.created_at, c.id LIMIT 1) head
+                ORDER BY c.created_at, c.id LIMIT (SELECT CASE WHEN served.is_patch THEN patches ELSE jobs END FROM room)) queued
             WHERE served.status = 'queued'
             UNION ALL
-            SELECT NULL, created_at, id FROM served WHERE status = 'claimed'
+            SELECT NULL, is_patch, created_at, id FROM served WHERE status = 'claimed'
+        ), ranked AS (
+            SELECT lane, created_at, id, coalesce(lane, id::text) AS source, row_number() OVER (ORDER BY created_at, id) AS place
+            FROM (SELECT *, row_number() OVER (PARTITION BY is_patch ORDER BY created_at, id) AS nth FROM ready) numbered
+            WHERE NOT is_patch OR :max_patches::integer IS NULL OR nth <= (SELECT patches FROM room)
+        ), heads AS (
+            SELECT DISTINCT ON (source) lane, created_at, id,
+                   greatest(count(*) FILTER (WHERE place <= (SELECT jobs FROM room)) OVER (PARTITION BY source), 1) AS share
+            FROM ranked ORDER BY source, place
         ), next AS (
             SELECT picked.id
             FROM (SELECT * FROM heads ORDER BY created_at, id) oldest CROSS JOIN LATERAL (
@@ -175,7 +192,7 @@ const QString claimPattern = uR"(
                     WHERE c.status = 'queued' AND %lane = oldest.lane
                       AND (c.created_at, c.id) >= (oldest.created_at, oldest.id) AND %ready
                     ORDER BY c.created_at, c.id
-                    LIMIT 1
+                    LIMIT oldest.share
                     FOR UPDATE OF c SKIP LOCKED) queued
                 UNION ALL
                 SELECT * FROM (
@@ -183,14 +200,14 @@ const QString claimPattern = uR"(
                     WHERE oldest.lane IS NULL AND c.id = oldest.id
                       AND c.status = 'claimed' AND c.claim_expires_at <= now()
                     FOR UPDATE OF c SKIP LOCKED) lapsed) picked
-            LIMIT 1
+            LIMIT (SELECT jobs FROM room)
         ), held AS (
             SELECT a.id FROM agents a
             WHERE a.id = :agent AND a.status <> 'revoked' AND EXISTS (SELECT FROM next)
             FOR KEY SHARE
         ), claimed AS (
             UPDATE sync_jobs j
-            SET status = 'claimed', claimed_by = held.id, claim_id = :claim, claimed_at = now(),
+            SET status = 'claimed', claimed_by = held.id, claim_id = gen_random_uuid(), claimed_at = now(),
                 claim_expires_at = now() + :lease_seconds * interval '1 second', claim_used = false, note = NULL,
                 claim_records = jsonb_exists(:abilities, 'versions'),
                 has_passed_change = j.job_type = 'read' AND sb_waits_for_change(j.secret_id, j.created_at) IS NOT NULL,
@@ -205,8 +222,8 @@ const QString claimPattern = uR"(
             WHERE w.request_id = claimed.request_id AND w.encrypted_value IS NOT NULL
               AND w.expires_at < claimed.values_needed_until
         )
-        SELECT %job, (SELECT min(own.reported_name) FROM own, claimed c WHERE %store) AS agents_name
-        FROM claimed j)"_s;
+        SELECT %job, (SELECT min(own.reported_name) FROM own, claimed c WHERE c.id = j.id AND %store) AS agents_name
+        FROM claimed j ORDER BY j.created_at, j.id)"_s;
 
 /// Whether a delete removed, or may have removed, the secret of job `j` after the job's request was
 /// submitted. This is true even if the secret has since been restored.
@@ -338,26 +355,31 @@ domain::Page<api::Job> jobs::list(Transaction &tx, const JobFilter &filter,
     return found;
 }
 
-std::optional<api::Job> jobs::claim(Transaction &tx, const Claimer &claimer)
+std::vector<api::Job> jobs::claim(Transaction &tx, const Claimer &claimer)
 {
     static const QString claimOldest = expanded(claimPattern);
 
     const auto stores = claimer.stores ? std::optional(jsonText(*claimer.stores)) : std::nullopt;
-    const auto row = tx.queryRow(claimOldest, {{"agent", claimer.agentId},
-                                               {"stores", stores},
-                                               {"abilities", jsonText(claimer.abilities)},
-                                               {"max_attempts", claimer.maxAttempts},
-                                               {"max_idle_claims", claimer.maxIdleClaims},
-                                               {"claim", claimer.newClaimId},
-                                               {"lease_seconds", claimer.leaseSeconds}});
-    auto job = objectFrom<api::Job>(row);
-    // Replace the store name in the payload with the agent's own name for that store.
-    if (const auto name = row ? row->optionalText("agents_name"_L1) : std::nullopt) {
-        job->payload.remove("cluster_name"_L1);
-        if (!name->isEmpty())
-            job->payload.insert("cluster_name"_L1, *name);
+    const auto rows = tx.query(claimOldest, {{"agent", claimer.agentId},
+                                             {"stores", stores},
+                                             {"abilities", jsonText(claimer.abilities)},
+                                             {"max_jobs", claimer.room.maxJobs},
+                                             {"max_patches", claimer.room.maxPatches},
+                                             {"running", jsonText(claimer.room.runningPatches)},
+                                             {"max_attempts", claimer.maxAttempts},
+                                             {"max_idle_claims", claimer.maxIdleClaims},
+                                             {"lease_seconds", claimer.leaseSeconds}});
+    std::vector<api::Job> claimed;
+    for (const Row &row : rows) {
+        api::Job &job = claimed.emplace_back(objectFrom<api::Job>(row));
+        // Replace the store name in the payload with the agent's own name for that store.
+        if (const auto name = row.optionalText("agents_name"_L1)) {
+            job.payload.remove("cluster_name"_L1);
+            if (!name->isEmpty())
+                job.payload.insert("cluster_name"_L1, *name);
+        }
     }
-    return job;
+    return claimed;
 }
 
 QSet<QUuid> jobs::agentsToWake(Transaction &tx)

@@ -28,11 +28,22 @@ struct Schedule
     std::optional<QString> requiredAbility = {};
 };
 
-/// The agent that is claiming a job, and the limits on reclaiming a job whose lease has lapsed.
+/// How many jobs an agent can take.
+struct ClaimRoom
+{
+    int maxJobs = 1;
+    /// How many patches the agent runs at once, including `runningPatches`. Unset means no limit.
+    std::optional<int> maxPatches = {};
+    /// The IDs of the patch jobs that the agent is running. Each one counts until its claim ends,
+    /// so a waiting claim gains room without being sent again.
+    QStringList runningPatches = {};
+};
+
+/// The agent that is claiming jobs, and the limits on reclaiming a job whose lease has lapsed.
 struct Claimer
 {
     QUuid agentId = {};
-    QUuid newClaimId = {};
+    ClaimRoom room = {};
     int leaseSeconds = 120;
     int maxAttempts = 3;
     int maxIdleClaims = 10;
@@ -85,8 +96,8 @@ void insert(Transaction &tx, const api::Job &job);
 [[nodiscard]] domain::Page<api::Job> list(Transaction &tx, const JobFilter &filter,
                                           const domain::PageRequest &page);
 
-/// Claims the oldest job that the agent may run. Returns nullopt for a revoked agent. A job must
-/// meet these conditions:
+/// Claims the oldest jobs that the agent may run and has room for, and returns them oldest first. A
+/// revoked agent gets none. A job must meet these conditions:
 /// - It is queued, or its lease has lapsed and it has attempts left.
 /// - The agent serves the job's store and has the abilities that the job needs. The returned
 ///   payload refers to that store by the agent's name for it.
@@ -100,7 +111,7 @@ void insert(Transaction &tx, const api::Job &job);
 /// If two claims for the same secret run concurrently, one fails with a unique violation
 /// (StorageError) and can be retried. The request's values are kept for at least as long as its
 /// workflow allows for claimed jobs.
-[[nodiscard]] std::optional<api::Job> claim(Transaction &tx, const Claimer &claimer);
+[[nodiscard]] std::vector<api::Job> claim(Transaction &tx, const Claimer &claimer);
 /// Returns the agents to wake because a job is due or its lease has lapsed. These are the agents
 /// that serve the job's store or, if the job has no store, the agents that may take it. `claim` may
 /// still find no job for them.

@@ -17,6 +17,8 @@
 #include "server/requests/values/secret_wrap_repository.h"
 #include "shared/api/job_payload.h"
 
+#include <ranges>
+
 namespace sb::services {
 
 using namespace Qt::StringLiterals;
@@ -59,11 +61,27 @@ void addVersionsToPayload(api::Job &job, const storage::ClaimFacts &facts)
         job.payload.insert(member, json.value(member));
 }
 
-/// Returns whether the job's request, or another member of its set, may have to fail.
-bool mayBeOvertaken(Transaction &tx, const storage::ClaimFacts &facts)
+/// Claims jobs, and adds to their payloads what is only known now.
+MaybeAudited<std::vector<NewClaim>> claimJobs(Transaction &tx, const storage::Claimer &claimer)
 {
-    return facts.since.isDeleted || !facts.since.values.empty() ||
-           (facts.setId && !storage::newer_values::findInSet(tx, *facts.setId).isEmpty());
+    std::vector<api::Job> jobs = storage::jobs::claim(tx, claimer);
+    const auto allFacts = storage::newer_values::findForClaims(tx, jobs);
+    QHash<QUuid, bool> isSetChanged;
+    MaybeAudited<std::vector<NewClaim>> claimed;
+    for (auto &&[job, facts] : std::views::zip(jobs, allFacts)) {
+        if (facts.setId && !isSetChanged.contains(*facts.setId))
+            isSetChanged.insert(*facts.setId,
+                                !storage::newer_values::findInSet(tx, *facts.setId).isEmpty());
+        addVersionsToPayload(job, facts);
+        protectLaterChanges(tx, job);
+        addDatabaseUserToPayload(tx, job);
+        claimed.events.push_back(eventFor(job, u"job.claim"_s));
+        claimed.value.push_back(
+            {.job = std::move(job),
+             .mayBeOvertaken = facts.since.isDeleted || !facts.since.values.empty() ||
+                               (facts.setId && isSetChanged.value(*facts.setId))});
+    }
+    return claimed;
 }
 
 } // namespace
@@ -85,53 +103,61 @@ Result<void> JobQueue::prepareClaim(const domain::CallContext &call,
     return taken ? Result<void>() : Result<void>(failure(taken));
 }
 
-Result<std::optional<api::Job>> JobQueue::claim(const domain::CallContext &call,
-                                                const ClaimFilter &filter) const
+Result<std::vector<api::Job>> JobQueue::claimSeveral(const domain::CallContext &call,
+                                                     const ClaimFilter &filter,
+                                                     const storage::ClaimRoom &room) const
 {
     if (const auto ready = prepareClaim(call, filter); !ready)
         return failure(ready);
-    bool needsCheck = false;
-    const auto claimOnce = [&] {
-        return m_unitOfWork.write(
-            call, [&](Transaction &tx) -> Result<MaybeAudited<std::optional<api::Job>>> {
-                auto claimed = storage::jobs::claim(tx, {.agentId = call.actor.id,
-                                                         .newClaimId = QUuid::createUuid(),
-                                                         .leaseSeconds = m_limits.leaseSeconds,
-                                                         .maxAttempts = m_limits.maxAttempts,
-                                                         .maxIdleClaims = m_limits.maxIdleClaims,
-                                                         .stores = filter.stores,
-                                                         .abilities = filter.abilities});
-                if (!claimed)
-                    return MaybeAudited<std::optional<api::Job>>{};
-                const auto facts = claimed->secretId
-                                       ? storage::newer_values::findForClaim(tx, *claimed)
-                                       : storage::ClaimFacts();
-                needsCheck = mayBeOvertaken(tx, facts);
-                addVersionsToPayload(*claimed, facts);
-                protectLaterChanges(tx, *claimed);
-                addDatabaseUserToPayload(tx, *claimed);
-                return MaybeAudited<std::optional<api::Job>>{
-                    .value = claimed, .events = {eventFor(*claimed, u"job.claim"_s)}};
-            });
-    };
-    for (int lostRaces = 0;;) {
+    const storage::Claimer claimer{.agentId = call.actor.id,
+                                   .room = room,
+                                   .leaseSeconds = m_limits.leaseSeconds,
+                                   .maxAttempts = m_limits.maxAttempts,
+                                   .maxIdleClaims = m_limits.maxIdleClaims,
+                                   .stores = filter.stores,
+                                   .abilities = filter.abilities};
+    for (int lostRaces = 0; lostRaces < claimTries;) {
         try {
-            auto claimed = claimOnce();
-            if (!claimed || !*claimed || !needsCheck)
-                return claimed;
-            const auto hasEnded = endIfOvertaken(call, **claimed);
-            if (!hasEnded)
-                return failure(hasEnded);
-            if (!*hasEnded)
-                return claimed;
+            const auto claims = m_unitOfWork.write(
+                call, [&](Transaction &tx) -> Result<MaybeAudited<std::vector<NewClaim>>> {
+                    return claimJobs(tx, claimer);
+                });
+            if (!claims)
+                return failure(claims);
+            auto jobs = withoutOvertaken(call, *claims);
+            if (!jobs || !jobs->empty() || claims->empty())
+                return jobs;
         } catch (const storage::StorageError &error) {
             if (!error.isUniqueViolation())
                 throw;
-            // Another agent claimed a patch of the same secret first. The job stays in the queue.
-            if (++lostRaces == claimTries)
-                return std::optional<api::Job>();
+            // Another agent claimed a patch of the same secret first. The jobs stay in the queue.
+            ++lostRaces;
         }
     }
+    return std::vector<api::Job>();
+}
+
+Result<std::optional<api::Job>> JobQueue::claim(const domain::CallContext &call,
+                                                const ClaimFilter &filter) const
+{
+    return claimSeveral(call, filter, {}).transform([](const std::vector<api::Job> &jobs) {
+        return jobs.empty() ? std::nullopt : std::optional(jobs.front());
+    });
+}
+
+Result<std::vector<api::Job>> JobQueue::withoutOvertaken(const domain::CallContext &call,
+                                                         const std::vector<NewClaim> &claims) const
+{
+    std::vector<api::Job> jobs;
+    for (const NewClaim &claimed : claims) {
+        const auto hasEnded =
+            claimed.mayBeOvertaken ? endIfOvertaken(call, claimed.job) : Result<bool>(false);
+        if (!hasEnded)
+            return failure(hasEnded);
+        if (!*hasEnded)
+            jobs.push_back(claimed.job);
+    }
+    return jobs;
 }
 
 /// This needs its own transaction, because a request must be locked before its job and the claim

@@ -96,6 +96,13 @@ struct ReportedLease
 using JobStep =
     std::function<core::Result<std::vector<AuditEvent>>(storage::Transaction &, const api::Job &)>;
 
+struct NewClaim
+{
+    api::Job job = {};
+    /// True if the job's request, or another member of its set, may have to fail.
+    bool mayBeOvertaken = false;
+};
+
 class JobQueue
 {
 public:
@@ -104,10 +111,14 @@ public:
         : m_unitOfWork(unitOfWork), m_limits(limits), m_fanOut(fanOut)
     {}
 
-    /// Claims the oldest job that the calling agent may run and wants. Returns nullopt when no job
-    /// is left. Extends the expiry of the request's values to the time that its workflow allows for
-    /// claimed jobs. A job that predates a deletion of its secret, or that is known to overwrite a
-    /// newer value, is failed here instead of being handed out.
+    /// Claims the oldest jobs that the calling agent may run, wants and has room for. Extends the
+    /// expiry of each request's values to the time that its workflow allows for claimed jobs. A job
+    /// that predates a deletion of its secret, or that is known to overwrite a newer value, is
+    /// failed here instead of being handed out.
+    [[nodiscard]] core::Result<std::vector<api::Job>>
+    claimSeveral(const domain::CallContext &call, const ClaimFilter &filter,
+                 const storage::ClaimRoom &room) const;
+    /// Like claimSeveral, for one job. Returns nullopt when no job is left.
     [[nodiscard]] core::Result<std::optional<api::Job>> claim(const domain::CallContext &call,
                                                               const ClaimFilter &filter = {}) const;
 
@@ -158,6 +169,8 @@ private:
     [[nodiscard]] core::Result<void> prepareClaim(const domain::CallContext &call,
                                                   const ClaimFilter &filter) const;
 
+    [[nodiscard]] core::Result<std::vector<api::Job>>
+    withoutOvertaken(const domain::CallContext &call, const std::vector<NewClaim> &claims) const;
     /// Fails a job that the caller has just claimed if it's overtaken (see whyOvertaken), or if
     /// another member of a set that hasn't started is. Returns whether the claim has ended.
     [[nodiscard]] core::Result<bool> endIfOvertaken(const domain::CallContext &call,

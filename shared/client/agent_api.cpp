@@ -1,5 +1,6 @@
 #include "shared/client/agent_api.h"
 
+#include "shared/client/expected_response.h"
 #include "shared/codec/json_reader.h"
 #include "shared/codec/json_writer.h"
 #include "shared/contract/routes.h"
@@ -87,14 +88,9 @@ ApiResult<std::optional<std::chrono::seconds>> nextBeat(const HttpResponse &resp
     return std::chrono::seconds(std::min<std::int64_t>(seconds->toInteger(), 3600));
 }
 
-ApiResult<std::optional<ClaimedJob>> claimedJob(const HttpResponse &response)
+ApiResult<ClaimedJob> claimedJob(const HttpResponse &response, const codec::JsonNode &node)
 {
-    if (response.status == 204)
-        return std::nullopt;
-    const auto body = JsonDocument::parseObject(response.text());
-    if (!body)
-        return malformedWithDetails(response, body.error());
-    ObjectReader reader(body->root(), Strictness::Lenient);
+    ObjectReader reader(node, Strictness::Lenient);
     ClaimedJob job;
     job.claim = {.jobId = reader.requiredUuid(u"id"), .claimId = reader.requiredUuid(u"claim_id")};
     job.jobType = reader.requiredText(u"job_type");
@@ -115,6 +111,29 @@ ApiResult<std::optional<ClaimedJob>> claimedJob(const HttpResponse &response)
         job.payload = payload->toQJson().toObject();
     job.leaseLeft = expiresAt ? leaseLeft(response, *expiresAt) : unknownLease;
     return job;
+}
+
+ApiResult<std::vector<ClaimedJob>> claimedJobs(const HttpResponse &response)
+{
+    std::vector<ClaimedJob> jobs;
+    if (response.status == 204)
+        return jobs;
+    const auto body = JsonDocument::parseObject(response.text(), maxValuesIn(response));
+    if (!body)
+        return malformedWithDetails(response, body.error());
+    ObjectReader reader(body->root(), Strictness::Lenient);
+    const auto list = reader.array(u"jobs");
+    if (!list)
+        reader.fault(reader.pointerTo(u"jobs"), u"is required"_s);
+    if (const auto read = reader.finish(); !read)
+        return malformedWithDetails(response, read.error());
+    for (const codec::JsonNode &node : list.value().elements()) {
+        auto job = claimedJob(response, node);
+        if (!job)
+            return apiFailure(job);
+        jobs.push_back(std::move(*job));
+    }
+    return jobs;
 }
 
 ApiResult<QUuid> enrolledId(const HttpResponse &response)
@@ -323,24 +342,30 @@ void AgentApi::heartbeat(const QString &version, const std::vector<ServedStore> 
 }
 
 void AgentApi::claim(std::chrono::seconds wait,
-                     const std::optional<std::vector<ServedStore>> &stores, QObject *context,
-                     ApiCallback<std::optional<ClaimedJob>> callback) const
+                     const std::optional<std::vector<ServedStore>> &stores, const JobRoom &room,
+                     QObject *context, ApiCallback<std::vector<ClaimedJob>> callback) const
 {
+    QStringList running;
+    for (const QUuid &id : room.runningPatches)
+        running.append(core::toText(id));
     JsonWriter json;
-    if (stores) {
-        json.beginObject();
+    json.beginObject();
+    if (stores)
         writeStores(json, *stores);
-        if (!m_publicKey.isEmpty())
-            json.base64(u"public_key", m_publicKey);
-        json.field(u"abilities", m_abilities).endObject();
-    }
-    send<std::optional<ClaimedJob>>(
+    if (!m_publicKey.isEmpty())
+        json.base64(u"public_key", m_publicKey);
+    json.field(u"abilities", m_abilities)
+        .field(u"max_jobs", room.maxJobs)
+        .field(u"max_patches", room.maxPatches)
+        .field(u"running_patches", running)
+        .endObject();
+    send<std::vector<ClaimedJob>>(
         {.method = "POST"_ba,
          .path = contract::pathOf(routes::agentClaim, m_agentId),
          .headers = {{"Prefer"_ba, "wait=" + QByteArray::number(qint64(wait.count()))}},
          .body = json.take(),
          .timeout = wait + shortCall},
-        context, std::move(callback), claimedJob);
+        context, std::move(callback), claimedJobs);
 }
 
 void AgentApi::renew(const JobClaim &claim, QObject *context,

@@ -66,6 +66,16 @@ struct ClaimedJob
     std::optional<crypto::SealedEnvelope> dataKey = {};
 };
 
+/// How many jobs the agent can take.
+struct JobRoom
+{
+    int maxJobs = 1;
+    /// How many patches the agent runs at once, including `runningPatches`.
+    int maxPatches = 1;
+    /// Job IDs. The server counts each one until its claim ends.
+    std::vector<QUuid> runningPatches = {};
+};
+
 /// Which of a store's jobs the agent currently doesn't want.
 enum class Paused { None, Patches, All };
 
@@ -194,8 +204,8 @@ public:
     /// Sets the secret to use for all later calls.
     void setSecret(core::SecretBytes secret) { m_secret = std::move(secret); }
 
-    /// Adds an ability to report in later heartbeats and claims.
-    void addAbility(const QString &ability) { m_abilities.append(ability); }
+    /// Adds abilities to report in later heartbeats and claims.
+    void addAbilities(const QStringList &abilities) { m_abilities.append(abilities); }
 
     /// Makes later claims ask for the data key of each read, sealed to this key.
     void setPublicKey(const QByteArray &key) { m_publicKey = key; }
@@ -213,10 +223,11 @@ public:
     /// Sends a heartbeat. Returns the interval until the next one, if the server specifies it.
     void heartbeat(const QString &version, const std::vector<ServedStore> &stores, QObject *context,
                    ApiCallback<std::optional<std::chrono::seconds>> callback) const;
-    /// Waits up to `wait` for a job that one of `stores` accepts. Returns nullopt if there is
-    /// none. Without `stores`, the call has no body.
+    /// Waits up to `wait` for jobs that one of `stores` accepts, and claims as many as `room`
+    /// allows. Without `stores`, those of the last heartbeat apply.
     void claim(std::chrono::seconds wait, const std::optional<std::vector<ServedStore>> &stores,
-               QObject *context, ApiCallback<std::optional<ClaimedJob>> callback) const;
+               const JobRoom &room, QObject *context,
+               ApiCallback<std::vector<ClaimedJob>> callback) const;
     /// Returns the time left on the renewed lease.
     void renew(const JobClaim &claim, QObject *context,
                ApiCallback<std::chrono::milliseconds> callback) const;

@@ -6,6 +6,7 @@ sb_add_library(sb_outbound
         aws/settings.cpp
         aws/signature.cpp
         curl_handle.cpp
+        curl_pool.cpp
         host_lookup.cpp
         https_client.cpp
         network_rules.cpp

@@ -1,12 +1,11 @@
 #include "shared/outbound/https_client.h"
 
 #include "shared/core/version.h"
-#include "shared/outbound/curl_handle.h"
+#include "shared/outbound/curl_pool.h"
 #include "shared/outbound/proxy.h"
 
 #include <algorithm>
 #include <array>
-#include <mutex>
 #include <openssl/x509_vfy.h>
 #include <sys/socket.h>
 #include <unistd.h>
@@ -246,40 +245,14 @@ Result<void> checkHttpsUrl(const QUrl &url)
     return {};
 }
 
-struct HttpsClient::Pool
+void closeConnectionsIdleFor(std::chrono::milliseconds time)
 {
-    CurlHandle take(const QByteArray &caPem)
-    {
-        CurlHandle handle;
-        {
-            const std::lock_guard lock(mutex);
-            if (!idle.empty()) {
-                handle = std::move(idle.back());
-                idle.pop_back();
-            }
-        }
-        if (!handle)
-            return makeCurlHandle(caPem);
-        curl_easy_reset(handle.get());
-        prepare(handle.get(), caPem);
-        return handle;
-    }
-
-    void putBack(CurlHandle handle)
-    {
-        const std::lock_guard lock(mutex);
-        if (idle.size() < maxIdle)
-            idle.push_back(std::move(handle));
-    }
-
-    static constexpr std::size_t maxIdle = 16;
-    std::mutex mutex;
-    std::vector<CurlHandle> idle;
-};
+    CurlPool::closeAllIdleFor(time);
+}
 
 HttpsClient::HttpsClient(NetworkRules rules, Connections connections)
     : m_rules(std::move(rules)),
-      m_pool(connections == Connections::Kept ? std::make_shared<Pool>() : nullptr)
+      m_pool(connections == Connections::Kept ? std::make_shared<CurlPool>() : nullptr)
 {}
 
 Result<HttpsResponse> HttpsClient::get(const HttpsRequest &request) const

@@ -58,6 +58,11 @@ struct HttpsResponse
 /// Whether connections are kept open and reused.
 enum class Connections { Fresh, Kept };
 
+/// Closes the kept connections of all clients in this process that have been unused for this long.
+void closeConnectionsIdleFor(std::chrono::milliseconds time);
+
+class CurlPool;
+
 /// Blocks the caller. Safe for concurrent use from any thread.
 class HttpsClient
 {
@@ -77,14 +82,12 @@ public:
     [[nodiscard]] core::Result<HttpsResponse> remove(const HttpsRequest &request) const;
 
 private:
-    struct Pool;
-
     [[nodiscard]] core::Result<HttpsResponse> send(const char *method, const HttpsRequest &request,
                                                    const QByteArray *body) const;
 
     NetworkRules m_rules;
     /// Idle handles with their open connections. Null when connections are not kept.
-    std::shared_ptr<Pool> m_pool;
+    std::shared_ptr<CurlPool> m_pool;
 };
 
 /// Checks that this client accepts the URL, and fails with the reason if it doesn't. The host's IP

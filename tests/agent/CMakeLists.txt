@@ -16,7 +16,7 @@ sb_add_test(tst_long_store_outages LIBS sb_agent sb_test_peers SOURCES aws_fixtu
 
 # sb-agent as a process, with a scripted server.
 foreach(test tst_agent_aws tst_agent_azure tst_agent_delete tst_agent_discovery tst_agent_jobs tst_agent_kubernetes tst_agent_life tst_agent_program
-        tst_agent_google tst_agent_newer_values tst_agent_parameters tst_agent_reports tst_agent_stores tst_agent_undo tst_agent_vault)
+        tst_agent_google tst_agent_newer_values tst_agent_parameters tst_agent_reports tst_agent_slots tst_agent_stores tst_agent_undo tst_agent_vault)
     sb_add_test(${test} LIBS sb_test_peers SOURCES agent_fixture.h)
     add_dependencies(${test} sb-agent)
 endforeach()

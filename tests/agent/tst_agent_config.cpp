@@ -104,7 +104,8 @@ private Q_SLOTS:
         QCOMPARE(config.localAddress.port, quint16(8090));
         QCOMPARE(config.heartbeatInterval, 30s);
         QCOMPARE(config.claimInterval, 5s);
-        QCOMPARE(config.concurrency, 4);
+        QCOMPARE(config.concurrency, 16);
+        QCOMPARE(config.writeConcurrency, 4);
         QCOMPARE(config.shutdownGrace, 15s);
         QVERIFY(config.privateKey.isEmpty() && config.privateKeyFile.isEmpty());
         QVERIFY(config.fileRoot.isEmpty() && config.vault.address.isEmpty());
@@ -373,6 +374,7 @@ private Q_SLOTS:
         row("SB_HEARTBEAT_INTERVAL", "30");
         row("SB_HEARTBEAT_INTERVAL", "0s");
         row("SB_CLAIM_INTERVAL", "-1s");
+        row("SB_WRITE_CONCURRENCY", "0");
         row("SB_CLAIM_CONCURRENCY", "0");
         row("SB_CLAIM_CONCURRENCY", "4.5");
         row("SB_SHUTDOWN_GRACE", "soon");

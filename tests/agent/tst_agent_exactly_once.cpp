@@ -55,6 +55,7 @@ void useStore(AgentFixture &fixture, FaultyStore &store, int jobsAtOnce)
     fixture.variables.erase(u"SB_FILE_ROOT"_s);
     fixture.variables.merge(store.settings());
     fixture.variables[u"SB_CLAIM_CONCURRENCY"_s] = QString::number(jobsAtOnce);
+    fixture.variables[u"SB_WRITE_CONCURRENCY"_s] = QString::number(jobsAtOnce);
 }
 
 } // namespace

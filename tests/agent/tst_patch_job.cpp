@@ -76,9 +76,9 @@ private:
         const auto isKnown = client::await<void>([&](QObject *context, const auto &done) {
             api.putPublicKey(keys.publicKey, context, done);
         });
-        const auto job = client::await<std::optional<client::ClaimedJob>>(
-            [&](QObject *context, const auto &done) { api.claim(0s, {}, context, done); });
-        if (!isKnown || !job || !*job)
+        const auto job = client::await<std::vector<client::ClaimedJob>>(
+            [&](QObject *context, const auto &done) { api.claim(0s, {}, {}, context, done); });
+        if (!isKnown || !job || job->empty())
             qFatal("there is no job");
         agent::JobState state;
         return agent::executeJob({.api = api,
@@ -86,7 +86,7 @@ private:
                                   .privateKey = keys.privateKey,
                                   .random = m_random,
                                   .holdsClaim = [this] { return m_holdsClaim.load(); }},
-                                 agent::parseJob(**job).value(), state, {});
+                                 agent::parseJob(job->front()).value(), state, {});
     }
 
 private Q_SLOTS:

@@ -180,7 +180,7 @@ class Server(Service):
         end = time.time() + 5
         while claimer == self.claimer and time.time() < end:
             try:
-                return 200, self.jobs.get_nowait()
+                return 200, {"jobs": [self.jobs.get_nowait()]}
             except queue.Empty:
                 time.sleep(0.005)
         return 204, None

@@ -3,6 +3,7 @@
 #include "server/platform/database/json_text.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/replica_lag.h"
+#include "shared/core/uuid_text.h"
 
 namespace sb::storage {
 
@@ -66,6 +67,27 @@ domain::ChangesSince changesFrom(const Row &row)
     return {.values = newer_values::from(row), .isDeleted = row.flag("deleted_since"_L1)};
 }
 
+ClaimFacts claimFactsFrom(const Row &row, const api::Job &job)
+{
+    ClaimFacts facts{
+        .since = changesFrom(row),
+        .base = {.latest = domain::observedVersionOf(
+                     {.version = {.name = row.text("version"_L1),
+                                  .createdAt = row.optionalTime("version_created_at"_L1)},
+                      .missingAt = row.optionalTime("missing_at"_L1),
+                      .knownSince = row.optionalTime("known_since"_L1)})},
+        .writtenAt = row.optionalTime("written_at"_L1),
+        .setId = row.optionalUuid("set_id"_L1)};
+    if (!job.requestId)
+        return facts;
+    facts.base.keys = row.textList("target_keys"_L1);
+    facts.base.submittedAt = row.time("created_at"_L1);
+    const QJsonObject kept = row.jsonObject("kept_since"_L1);
+    for (auto each = kept.begin(); each != kept.end(); ++each)
+        facts.base.keptSince.insert(each.key(), {each->toInteger()});
+    return facts;
+}
+
 } // namespace
 
 QString newer_values::column(const QString &sameIds)
@@ -110,39 +132,46 @@ std::vector<domain::NewerValue> newer_values::from(const Row &row)
     return values;
 }
 
+std::vector<ClaimFacts> newer_values::findForClaims(Transaction &tx, std::span<const api::Job> jobs)
+{
+    // The subquery keeps PostgreSQL from joining whole tables, because it expects 100 jobs.
+    static const QString findFacts = uR"(
+        SELECT job.place, facts.*
+        FROM jsonb_to_recordset(:jobs::jsonb) AS job (place integer, secret uuid, request uuid) CROSS JOIN LATERAL (
+            SELECT s.version, s.version_created_at, s.missing_at, nullif(s.known_since, '-infinity') AS known_since,
+                   (SELECT max(n.finished_at) FROM access_requests n
+                    WHERE n.secret_id = s.id AND n.status = 'executed' AND n.finished_at > now() - :lag * interval '1 second'
+                      AND n.version_after = s.version) AS written_at,
+                   r.target_keys, r.created_at, r.kept_since, CASE WHEN r.type = 'patch' THEN r.set_id END AS set_id, %1
+            FROM (SELECT sb_secret_id(job.secret) AS id, sb_same_secrets(job.secret) AS same_ids OFFSET 0) AS wanted
+            JOIN secrets s ON s.id = wanted.id
+            LEFT JOIN access_requests r ON r.id = job.request OFFSET 0) AS facts)"_s.arg(
+        changeColumns());
+
+    QJsonArray wanted;
+    for (std::size_t place = 0; place < jobs.size(); ++place) {
+        const api::Job &job = jobs[place];
+        if (job.secretId)
+            wanted.append(QJsonObject{
+                {u"place"_s, static_cast<int>(place)},
+                {u"secret"_s, core::toText(*job.secretId)},
+                {u"request"_s, job.requestId ? core::toText(*job.requestId) : QJsonValue()}});
+    }
+    std::vector<ClaimFacts> facts(jobs.size());
+    if (wanted.isEmpty())
+        return facts;
+    for (const auto rows =
+             tx.query(findFacts, {{"jobs", jsonText(wanted)}, {"lag", api::maxReplicaLagSeconds}});
+         const Row &row : rows) {
+        const auto place = static_cast<std::size_t>(row.integer("place"_L1));
+        facts.at(place) = claimFactsFrom(row, jobs[place]);
+    }
+    return facts;
+}
+
 ClaimFacts newer_values::findForClaim(Transaction &tx, const api::Job &job)
 {
-    static const QString findFacts = uR"(
-        SELECT s.version, s.version_created_at, s.missing_at, nullif(s.known_since, '-infinity') AS known_since,
-               (SELECT max(n.finished_at) FROM access_requests n
-                WHERE n.secret_id = s.id AND n.status = 'executed' AND n.finished_at > now() - :lag * interval '1 second'
-                  AND n.version_after = s.version) AS written_at,
-               r.target_keys, r.created_at, r.kept_since, CASE WHEN r.type = 'patch' THEN r.set_id END AS set_id, %1
-        FROM (SELECT sb_secret_id(:secret::uuid) AS id, sb_same_secrets(:secret::uuid) AS same_ids OFFSET 0) AS wanted
-        JOIN secrets s ON s.id = wanted.id
-        LEFT JOIN access_requests r ON r.id = :request::uuid)"_s.arg(changeColumns());
-
-    const Row row = tx.queryRow(findFacts, {{"lag", api::maxReplicaLagSeconds},
-                                            {"secret", job.secretId},
-                                            {"request", job.requestId}})
-                        .value();
-    ClaimFacts facts{
-        .since = changesFrom(row),
-        .base = {.latest = domain::observedVersionOf(
-                     {.version = {.name = row.text("version"_L1),
-                                  .createdAt = row.optionalTime("version_created_at"_L1)},
-                      .missingAt = row.optionalTime("missing_at"_L1),
-                      .knownSince = row.optionalTime("known_since"_L1)})},
-        .writtenAt = row.optionalTime("written_at"_L1),
-        .setId = row.optionalUuid("set_id"_L1)};
-    if (!job.requestId)
-        return facts;
-    facts.base.keys = row.textList("target_keys"_L1);
-    facts.base.submittedAt = row.time("created_at"_L1);
-    const QJsonObject kept = row.jsonObject("kept_since"_L1);
-    for (auto each = kept.begin(); each != kept.end(); ++each)
-        facts.base.keptSince.insert(each.key(), {each->toInteger()});
-    return facts;
+    return findForClaims(tx, {&job, 1}).front();
 }
 
 QHash<QUuid, domain::ChangesSince> newer_values::findInSet(Transaction &tx, const QUuid &setId)

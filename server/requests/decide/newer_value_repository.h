@@ -43,6 +43,9 @@ namespace newer_values {
 /// even if the secret has been restored, because a secret with its name may be a different one.
 [[nodiscard]] QString deletedSinceColumn();
 
+/// Returns the facts of each job, in the same order. They are empty for a job without a secret.
+[[nodiscard]] std::vector<ClaimFacts> findForClaims(Transaction &tx,
+                                                    std::span<const api::Job> jobs);
 [[nodiscard]] ClaimFacts findForClaim(Transaction &tx, const api::Job &job);
 
 /// Returns the open members of a set of changes whose secret has changed since they were submitted,

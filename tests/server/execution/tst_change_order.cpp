@@ -338,9 +338,10 @@ private Q_SLOTS:
             SELECT seq_tup_read + idx_tup_fetch AS how_many FROM pg_stat_xact_user_tables WHERE relname = 'sync_jobs')"_s;
         storage::Transaction tx(m_fixture->db.database.connection());
         const qint64 before = tx.queryRow(countRows).value().integer("how_many"_L1);
-        const auto claimed =
-            storage::jobs::claim(tx, {.agentId = m_agent, .newClaimId = QUuid::createUuid()});
-        QCOMPARE(claimed.value().requestId, first);
+        const auto claimed = storage::jobs::claim(
+            tx, {.agentId = m_agent, .room = {.maxJobs = 16, .maxPatches = 4}});
+        QCOMPARE(claimed.size(), 4U);
+        QCOMPARE(claimed.front().requestId, first);
         const qint64 read = tx.queryRow(countRows).value().integer("how_many"_L1) - before;
         QVERIFY2(read > 0 && read < 5000, qPrintable(QString::number(read)));
     }

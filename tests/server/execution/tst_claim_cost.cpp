@@ -26,7 +26,7 @@ const QByteArray otherJobs = R"(
     FROM generate_series(1, :count) n;
     INSERT INTO sync_jobs (job_type, scope_provider, scope_cluster, payload, correlation_id)
     SELECT 'discover', 'vault', 'mine', jsonb_build_object('target_provider_type', 'vault'), gen_random_uuid()
-    FROM generate_series(1, 20) n;)";
+    FROM generate_series(1, 200) n;)";
 
 } // namespace
 
@@ -71,10 +71,10 @@ private Q_SLOTS:
                 bool hasJob = false;
                 {
                     Transaction tx(db.database.connection());
-                    hasJob = storage::jobs::claim(tx, {.agentId = agentId,
-                                                       .newClaimId = QUuid::createUuid(),
-                                                       .stores = stores})
-                                 .has_value();
+                    hasJob = !storage::jobs::claim(tx, {.agentId = agentId,
+                                                        .room = {.maxJobs = 16, .maxPatches = 4},
+                                                        .stores = stores})
+                                  .empty();
                     tx.query(u"SELECT pg_stat_force_next_flush()"_s);
                     tx.commit();
                 }

@@ -78,9 +78,9 @@ QString jobsOfAgent(const storage::Database &database, const QStringList &abilit
 {
     Transaction tx(database.connection());
     QStringList names;
-    while (const auto job = storage::jobs::claim(
-               tx, {.agentId = agentId, .newClaimId = QUuid::createUuid(), .abilities = abilities}))
-        names.append(job->payload.value("target_secret_ref"_L1).toString());
+    for (const api::Job &job : storage::jobs::claim(
+             tx, {.agentId = agentId, .room = {.maxJobs = 64}, .abilities = abilities}))
+        names.append(job.payload.value("target_secret_ref"_L1).toString());
     names.sort();
     return names.join(u' ');
 }

@@ -162,6 +162,39 @@ private Q_SLOTS:
         QVERIFY(waiter.gets(fixture.approveChange()));
     }
 
+    void waitingClaimGetsAChangeOnceARunningOneEnds()
+    {
+        WaitingFixture fixture;
+        WaitingAgent waiter = fixture.started(fileStore);
+        const QString first = fixture.approveChange();
+        const QString second = fixture.approveChange();
+        fixture.sql("UPDATE sync_jobs SET secret_id = NULL WHERE id = '" + second.toLatin1() + "'");
+        const QByteArray room = fileStore.chopped(1) + R"(,"max_jobs":16,"max_patches":1)";
+        const QJsonObject claimed =
+            fixture.asAgent(waiter.login, "POST", u"/jobs/claim"_s, room + '}').object();
+        QCOMPARE(claimed[u"jobs"].toArray().size(), 1);
+        QCOMPARE(claimed[u"jobs"][0][u"id"].toString(), first);
+
+        waiter.stores = room + R"(,"running_patches":[")" + first.toLatin1() + "\"]}";
+        fixture.sendClaim(waiter);
+        QVERIFY(test::awaitWaitingCalls(fixture, 1));
+        QCOMPARE(fixture
+                     .asAgent(waiter.login, "POST", u"/jobs/%1/complete"_s.arg(first),
+                              R"({"status":"failed","error":"refused"})")
+                     .status,
+                 204);
+        QVERIFY(waiter.gets(second));
+    }
+
+    void invalidRoomIsRefused()
+    {
+        WaitingFixture fixture;
+        const WaitingAgent agent = fixture.started(fileStore);
+        for (const char *body : {R"({"max_jobs":0})", R"({"max_jobs":65})", R"({"max_patches":1})",
+                                 R"({"max_jobs":1,"running_patches":["first"]})"})
+            QCOMPARE(fixture.asAgent(agent.login, "POST", u"/jobs/claim"_s, body).status, 400);
+    }
+
     void discoveriesWithoutAStoreWakeAnAgent()
     {
         WaitingFixture fixture;

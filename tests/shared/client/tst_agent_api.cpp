@@ -41,16 +41,18 @@ struct Fixture
 
 QByteArray claimBody(core::Timestamp expiresAt)
 {
-    return R"({"id":"22222222-2222-4222-8222-222222222222","job_type":"patch","payload":{"a":1},)"
+    return R"({"jobs":[)"
+           R"({"id":"22222222-2222-4222-8222-222222222222","job_type":"patch","payload":{"a":1},)"
            R"("correlation_id":"44444444-4444-4444-8444-444444444444",)"
            R"("claim_id":"33333333-3333-4333-8333-333333333333","more":null,"claim_expires_at":")" +
-           core::toTextT9(expiresAt) + "\"}";
+           core::toTextT9(expiresAt) + "\"}]}";
 }
 
-ApiResult<std::optional<client::ClaimedJob>> claimFrom(Fixture &fixture)
+ApiResult<std::vector<client::ClaimedJob>> claimFrom(Fixture &fixture)
 {
-    return client::await<std::optional<client::ClaimedJob>>(
-        [&](QObject *context, auto callback) { fixture.api.claim(20s, {}, context, callback); });
+    return client::await<std::vector<client::ClaimedJob>>([&](QObject *context, auto callback) {
+        fixture.api.claim(20s, {}, {}, context, callback);
+    });
 }
 
 } // namespace
@@ -68,12 +70,12 @@ private Q_SLOTS:
         Fixture fixture({.headers = {{"Date", "Fri, 30 May 2031 10:11:12 GMT"}},
                          .body = claimBody(now->plusSeconds(120))});
         const auto job = claimFrom(fixture);
-        QVERIFY(job.has_value() && job->has_value());
-        QCOMPARE((*job)->claim.jobId, jobId);
-        QCOMPARE((*job)->claim.claimId, claimId);
-        QCOMPARE((*job)->jobType, u"patch"_s);
-        QCOMPARE((*job)->payload.value(u"a"_s).toInt(), 1);
-        QCOMPARE((*job)->leaseLeft, std::chrono::milliseconds(119s));
+        QVERIFY(job.has_value() && job->size() == 1);
+        QCOMPARE(job->front().claim.jobId, jobId);
+        QCOMPARE(job->front().claim.claimId, claimId);
+        QCOMPARE(job->front().jobType, u"patch"_s);
+        QCOMPARE(job->front().payload.value(u"a"_s).toInt(), 1);
+        QCOMPARE(job->front().leaseLeft, std::chrono::milliseconds(119s));
 
         const ScriptedRequest seen = fixture.server.requests().at(0);
         QCOMPARE(seen.method, "POST"_ba);
@@ -81,7 +83,7 @@ private Q_SLOTS:
                  "/api/v1/agents/" + agentId.toByteArray(QUuid::WithoutBraces) + "/jobs/claim");
         QCOMPARE(seen.header("x-agent-secret"), "s3cret"_ba);
         QCOMPARE(seen.header("prefer"), "wait=20"_ba);
-        QCOMPARE(seen.body, ""_ba);
+        QVERIFY(!seen.body.contains("stores"));
     }
 
     void leaseIsCorrectInTheHourThatLocalTimeSkips()
@@ -96,19 +98,21 @@ private Q_SLOTS:
         Fixture fixture({.headers = {{"Date", "Sun, 14 Mar 2027 02:30:00 GMT"}},
                          .body = claimBody(now->plusSeconds(120))});
         const auto job = claimFrom(fixture);
-        QVERIFY(job.has_value() && job->has_value());
-        QCOMPARE((*job)->leaseLeft, std::chrono::milliseconds(119s));
+        QVERIFY(job.has_value() && job->size() == 1);
+        QCOMPARE(job->front().leaseLeft, std::chrono::milliseconds(119s));
     }
 
     void claimAndReleaseReportUnavailableStores()
     {
         Fixture fixture({.status = 204});
         const auto job =
-            client::await<std::optional<client::ClaimedJob>>([&](QObject *context, auto callback) {
+            client::await<std::vector<client::ClaimedJob>>([&](QObject *context, auto callback) {
                 const std::vector<client::ServedStore> stores{
                     {.type = u"file"_s, .paused = client::Paused::All},
                     {.type = u"k8s"_s, .cluster = u"eu"_s, .paused = client::Paused::Patches}};
-                fixture.api.claim(3s, stores, context, callback);
+                fixture.api.claim(3s, stores,
+                                  {.maxJobs = 15, .maxPatches = 4, .runningPatches = {jobId}},
+                                  context, callback);
             });
         QVERIFY(job.has_value());
         QCOMPARE(
@@ -116,7 +120,8 @@ private Q_SLOTS:
             R"({"stores":[)"
             R"({"provider_type":"file","paused":"all"},{"provider_type":"k8s",)"
             R"("cluster_name":"eu","paused":"patches"}],)"
-            R"("abilities":["versions","generate","remove","undo","discover_unnamed","any_names","bases"]})"_ba);
+            R"("abilities":["versions","generate","remove","undo","discover_unnamed","any_names","bases"],)"
+            R"("max_jobs":15,"max_patches":4,"running_patches":["22222222-2222-4222-8222-222222222222"]})"_ba);
         const auto released = client::await<void>([&](QObject *context, auto callback) {
             fixture.api.release(claim, {.storeTrouble = u"vault is sealed"_s, .wroteNothing = true},
                                 context, callback);
@@ -131,7 +136,7 @@ private Q_SLOTS:
         Fixture fixture({.status = 204});
         const auto job = claimFrom(fixture);
         QVERIFY(job.has_value());
-        QVERIFY(!job->has_value());
+        QVERIFY(job->empty());
     }
 
     void aMalformedResponseIsAnError_data()
@@ -139,8 +144,9 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("body");
         QTest::newRow("empty") << ""_ba;
         QTest::newRow("no JSON") << "<html>"_ba;
-        QTest::newRow("no claim id") << R"({"id":"22222222-2222-4222-8222-222222222222",)"
-                                        R"("job_type":"patch","payload":{}})"_ba;
+        QTest::newRow("no list") << R"({"jobs":null})"_ba;
+        QTest::newRow("no claim id") << R"({"jobs":[{"id":"22222222-2222-4222-8222-222222222222",)"
+                                        R"("job_type":"patch","payload":{}}]})"_ba;
     }
 
     void aMalformedResponseIsAnError()

@@ -192,6 +192,20 @@ private Q_SLOTS:
         QCOMPARE(server.requests().size(), 2U);
     }
 
+    void getWithSideEffectsIsNotResentAfterConnectionBreaks()
+    {
+        ScriptedHttpServer server([calls = 0](const ScriptedRequest &) mutable {
+            return ScriptedResponse{.cut = ++calls == 2};
+        });
+        HttpClient client({});
+        HttpRequest request = requestTo(server);
+        request.hasSideEffects = true;
+        QVERIFY(exchange(client, request).has_value());
+        QVERIFY(!exchange(client, request).has_value());
+        QCOMPARE(server.requests().size(), 2U);
+        QCOMPARE(server.requests().back().connection, 1);
+    }
+
     void giveUpAllCancelsPendingCalls()
     {
         ScriptedHttpServer server(

@@ -51,6 +51,20 @@ class TestHttpsClient : public QObject
 
 private Q_SLOTS:
 
+    void keptConnectionIsReusedUntilItIsIdleForTooLong()
+    {
+        ScriptedHttpServer server(always({}), identity().configuration);
+        const HttpsClient client({.allowed = {QHostAddress::parseSubnet(u"127.0.0.0/8"_s)}},
+                                 Connections::Kept);
+        QVERIFY(client.get(requestTo(server)));
+        closeConnectionsIdleFor(1h);
+        QVERIFY(client.get(requestTo(server)));
+        QCOMPARE(server.requests().back().connection, 1);
+        closeConnectionsIdleFor(0s);
+        QTRY_VERIFY(!server.isOpen(1));
+        QVERIFY(client.get(requestTo(server)));
+    }
+
     void sendsRequestAndReturnsResponse()
     {
         ScriptedHttpServer server(

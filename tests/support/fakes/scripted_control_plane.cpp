@@ -256,14 +256,27 @@ ScriptedResponse ScriptedControlPlane::respond(const ScriptedRequest &request)
 
 ScriptedResponse ScriptedControlPlane::claim(const QJsonObject &filter)
 {
-    const auto next = std::find_if(m_queue.begin(), m_queue.end(), [&](const QUuid &id) {
-        const Job &job = m_jobs.at(id);
-        return m_ignoresClaimFilters || hasStoreFor(filter, job.type, job.payload);
-    });
-    if (next == m_queue.end())
-        return {.status = 204};
-    Job &job = m_jobs.at(*next);
-    m_queue.erase(next);
+    int patches = 0;
+    for (const QJsonValue &id : filter.value(u"running_patches"_s).toArray()) {
+        const Job &running = m_jobs.at(QUuid(id.toString()));
+        patches += !running.end && !running.claimId.isNull() ? 1 : 0;
+    }
+    QJsonArray claimed;
+    for (const QUuid &id : std::vector(m_queue)) {
+        Job &job = m_jobs.at(id);
+        if (claimed.size() == filter.value(u"max_jobs"_s).toInt(1) ||
+            !(m_ignoresClaimFilters || hasStoreFor(filter, job.type, job.payload)) ||
+            (job.type == u"patch" && ++patches > filter.value(u"max_patches"_s).toInt(1)))
+            continue;
+        std::erase(m_queue, id);
+        claimed.append(handOut(job));
+    }
+    return claimed.isEmpty() ? ScriptedResponse{.status = 204}
+                             : jsonResponse(200, {{u"jobs"_s, claimed}});
+}
+
+QJsonObject ScriptedControlPlane::handOut(Job &job)
+{
     job.claimId = QUuid::createUuid();
     const core::Timestamp end{core::SystemClock().now().micros + m_lease.count() * 1000};
     QJsonObject claimed{{u"id"_s, core::toText(job.id)},
@@ -281,7 +294,7 @@ ScriptedResponse ScriptedControlPlane::claim(const QJsonObject &filter)
     }
     if (job.write)
         claimed.insert(u"earlier_write"_s, *job.write);
-    return jsonResponse(200, claimed);
+    return claimed;
 }
 
 ScriptedResponse ScriptedControlPlane::ofJob(const ScriptedRequest &request, Job &job,

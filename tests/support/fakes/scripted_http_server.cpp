@@ -122,10 +122,18 @@ public:
             socket->abort();
     }
 
+    [[nodiscard]] bool isOpen(int connection) const
+    {
+        return std::ranges::any_of(m_server->findChildren<QTcpSocket *>(), [&](QTcpSocket *socket) {
+            return socket->property("number").toInt() == connection;
+        });
+    }
+
 private:
     void accept()
     {
         while (QTcpSocket *socket = m_server->nextPendingConnection()) {
+            socket->setProperty("number", ++m_connections);
             connect(socket, &QTcpSocket::disconnected, socket, &QObject::deleteLater);
             connect(socket, &QTcpSocket::readyRead, this, [this, socket] { read(socket); });
             read(socket);
@@ -135,7 +143,8 @@ private:
     void read(QTcpSocket *socket)
     {
         QByteArray buffer = socket->property("buffer").toByteArray() + socket->readAll();
-        while (const auto request = takeRequest(buffer)) {
+        while (auto request = takeRequest(buffer)) {
+            request->connection = socket->property("number").toInt();
             {
                 const std::scoped_lock lock(m_owner.m_mutex);
                 m_owner.m_requests.push_back(*request);
@@ -157,6 +166,7 @@ private:
 
     ScriptedHttpServer &m_owner;
     QTcpServer *m_server = nullptr;
+    int m_connections = 0;
 };
 
 ScriptedHttpServer::ScriptedHttpServer(Handler handler, const QSslConfiguration &tls)
@@ -182,6 +192,13 @@ std::vector<ScriptedRequest> ScriptedHttpServer::requests() const
 {
     const std::scoped_lock lock(m_mutex);
     return m_requests;
+}
+
+bool ScriptedHttpServer::isOpen(int connection)
+{
+    bool isOpen = false;
+    m_thread.run([&] { isOpen = m_listener->isOpen(connection); });
+    return isOpen;
 }
 
 void ScriptedHttpServer::dropConnections()

@@ -22,6 +22,8 @@ struct ScriptedRequest
     /// Names are in lower case.
     client::HttpHeaders headers = {};
     QByteArray body = {};
+    /// The server numbers its connections from 1.
+    int connection = 0;
 
     /// Returns an empty value for a missing header.
     [[nodiscard]] QByteArray header(QByteArrayView lowerCaseName) const;
@@ -54,6 +56,7 @@ public:
     /// Returns the URL without a slash at the end.
     [[nodiscard]] QUrl url() const;
     [[nodiscard]] std::vector<ScriptedRequest> requests() const;
+    [[nodiscard]] bool isOpen(int connection);
     /// Closes all connections. Afterwards, no request that was sent before reaches the handler.
     void dropConnections();
     /// Closes the port and all connections, like a server during a restart.

@@ -128,7 +128,8 @@ storage::OpenedRequest opened(Transaction &tx, const QByteArray &ref, RequestExt
 
 std::optional<api::Job> claimOf(Transaction &tx, const QByteArray &store)
 {
-    return storage::jobs::claim(tx, {.agentId = idOf(store), .newClaimId = QUuid::createUuid()});
+    const auto jobs = storage::jobs::claim(tx, {.agentId = idOf(store)});
+    return jobs.empty() ? std::nullopt : std::optional(jobs.front());
 }
 
 } // namespace
@@ -308,6 +309,10 @@ private Q_SLOTS:
         });
         check("with a long queue",
               [](Transaction &tx) { return claimOf(tx, "store0").has_value(); });
+        checkFew("several from a long queue", 4, [](Transaction &tx) {
+            return storage::jobs::claim(tx, {.agentId = idOf("store0"), .room = {.maxJobs = 4}})
+                .size();
+        });
         check("whom to wake", [](Transaction &tx) {
             return storage::jobs::agentsToWake(tx) == QSet<QUuid>{idOf("store0"), idOf("store7")};
         });
