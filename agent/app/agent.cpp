@@ -273,7 +273,6 @@ void Agent::sendBeat(const std::vector<client::ServedStore> &stores)
         KeptClient http(&m_jobContext, transport, serverIdleLimit);
         client::AgentApi api(http.client(), m_config.endpoint, m_config.agentId, secret->clone());
         api.addAbilities(m_abilities);
-        api.setPublicKey(m_keys.publicKey);
         const auto response = client::await<std::optional<std::chrono::seconds>>(
             [&](QObject *context, const auto &done) {
                 api.heartbeat(core::versionWord(), stores, context, done);

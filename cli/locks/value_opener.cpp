@@ -28,12 +28,22 @@ int exitCodeOfReveal(core::ErrorCode code)
 ValueOpener::ValueOpener(const Session &session, const QUuid &requestId)
     : m_session(session), m_requestId(requestId), m_kept(keptOrderOf(requestId))
 {
+    check([&] { return session.orStop(fetchRequest(session, requestId)); });
+}
+
+ValueOpener::ValueOpener(const Session &session, const api::AccessRequest &unverified)
+    : m_session(session), m_requestId(unverified.id), m_kept(keptOrderOf(unverified.id))
+{
+    check([&] { return unverified; });
+}
+
+void ValueOpener::check(const std::function<api::AccessRequest()> &fetch)
+{
     // Without a lock file there is nothing to check, so we trust the server. It refuses to reveal
     // an order's values as plaintext.
     if (!m_kept && ownLocks().empty())
         return;
-    const api::AccessRequest unverified =
-        m_kept ? lock::requestOf(m_kept->order) : session.orStop(fetchRequest(session, requestId));
+    const api::AccessRequest unverified = m_kept ? lock::requestOf(m_kept->order) : fetch();
     if (const auto may = lock::checkMayReveal(ownLocks(), m_kept, unverified); !may)
         stop(may.error(), exitCodeOfReveal(may.error().code));
     // The server may have chosen the request, so show the user which secret the values belong to.
@@ -45,18 +55,21 @@ ValueOpener::ValueOpener(const Session &session, const QUuid &requestId)
     }
 }
 
-client::ApiResult<RevealedValue> ValueOpener::open(const api::WrapInfo &wrap,
-                                                   client::ApiResult<RevealedValue> response)
+client::ApiResult<RevealedValue> ValueOpener::open(RevealedValue revealed)
 {
-    if (!response || !m_kept)
-        return response;
+    if (!m_kept)
+        return revealed;
     // The seal covers the name of the secret's key, so decryption fails if the server sends the
     // value of a different key.
-    auto value = lock::openRevealed(*m_kept, wrap.keyName, response->value);
+    auto value = lock::openRevealed(*m_kept, revealed.keyName, revealed.value);
     if (!value)
         return refusedHere(value.error());
-    m_unopened.removeAll(wrap.keyName);
-    return RevealedValue{.wrapId = wrap.id, .keyName = wrap.keyName, .value = std::move(*value)};
+    m_unopened.removeAll(revealed.keyName);
+    // The seal doesn't cover the type, so leave it out.
+    return RevealedValue{.wrapId = revealed.wrapId,
+                         .requestId = revealed.requestId,
+                         .keyName = revealed.keyName,
+                         .value = std::move(*value)};
 }
 
 void ValueOpener::finish() const

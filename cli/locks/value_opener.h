@@ -5,6 +5,8 @@
 #include "cli/core/session.h"
 #include "shared/lock/kept_orders.h"
 
+#include <functional>
+
 namespace sb::cli {
 
 class ValueOpener
@@ -13,13 +15,15 @@ public:
     /// Ends the command if the values can't be revealed on this machine. The same opener also
     /// handles repeat reveals of the request.
     ValueOpener(const Session &session, const QUuid &requestId);
+    /// Saves a call if the caller has already fetched the request.
+    ValueOpener(const Session &session, const api::AccessRequest &unverified);
+
+    [[nodiscard]] const QUuid &requestId() const { return m_requestId; }
 
     [[nodiscard]] bool isSealed() const { return m_kept.has_value(); }
 
-    /// Extracts the value for the wrap's key name from the server's response, decrypting it if it's
-    /// sealed.
-    [[nodiscard]] client::ApiResult<client::RevealedValue>
-    open(const api::WrapInfo &wrap, client::ApiResult<client::RevealedValue> response);
+    /// Decrypts the value if it's sealed.
+    [[nodiscard]] client::ApiResult<client::RevealedValue> open(client::RevealedValue revealed);
 
     /// Marks a secret key as opened, because an earlier command already opened and saved its value.
     void noteOpened(const QString &key) { m_unopened.removeAll(key); }
@@ -31,6 +35,8 @@ public:
     void finish() const;
 
 private:
+    void check(const std::function<api::AccessRequest()> &fetch);
+
     const Session &m_session;
     QUuid m_requestId;
     std::optional<lock::KeptOrder> m_kept;

@@ -23,19 +23,14 @@ Result<OrderOfValues> orderToReveal(const api::AccessRequest &unverified)
                : OrderOfValues();
 }
 
-client::ResponseCallback<client::RevealedValue>
-opening(const OrderOfValues &kept, const QString &keyName,
-        client::ResponseCallback<client::RevealedValue> done)
+ApiResult<core::SecretBytes> openValue(const OrderOfValues &kept, client::RevealedValue revealed)
 {
-    return [kept, keyName, done = std::move(done)](ApiResult<client::RevealedValue> response) {
-        if (!response || !kept)
-            return done(std::move(response));
-        auto value = lock::openRevealed(*kept, keyName, response->value);
-        if (!value)
-            return done(client::apiFailure(client::ApiError::malformed(value.error().message, 0)));
-        response->value = std::move(*value);
-        done(std::move(response));
-    };
+    if (!kept)
+        return std::move(revealed.value);
+    auto value = lock::openRevealed(*kept, revealed.keyName, revealed.value);
+    if (!value)
+        return client::apiFailure(client::ApiError::malformed(value.error().message, 0));
+    return std::move(*value);
 }
 
 Result<void> forgetKeyOfValues(const QUuid &requestId, const OrderOfValues &kept)

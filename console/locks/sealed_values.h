@@ -16,11 +16,9 @@ using OrderOfValues = std::shared_ptr<const lock::KeptOrder>;
 /// them may be revealed on this machine.
 [[nodiscard]] core::Result<OrderOfValues> orderToReveal(const api::AccessRequest &unverified);
 
-/// Wraps `done` so that it receives the decrypted value. `keyName` is the key under which the value
-/// will be shown. A sealed value only decrypts with its own key name.
-[[nodiscard]] client::ResponseCallback<client::RevealedValue>
-opening(const OrderOfValues &kept, const QString &keyName,
-        client::ResponseCallback<client::RevealedValue> done);
+/// Returns the value, decrypted if it's sealed. A sealed value only decrypts with its own key name.
+[[nodiscard]] client::ApiResult<core::SecretBytes> openValue(const OrderOfValues &kept,
+                                                             client::RevealedValue revealed);
 
 /// Deletes the key that decrypts the values. Call it once there are no more values to reveal.
 [[nodiscard]] core::Result<void> forgetKeyOfValues(const QUuid &requestId,

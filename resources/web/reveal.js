@@ -22,6 +22,12 @@ import {counted, visible} from './words.js';
  */
 
 /**
+ * @typedef {object} RevealCall
+ * @property {Wrap[]} wraps
+ * @property {ReturnType<typeof poster>} post
+ */
+
+/**
  * @param {string} base64
  * @returns {Held}
  */
@@ -48,10 +54,12 @@ export function revealedValues(requestId, wiped) {
   /** @type {Map<string, Held>} The revealed values, keyed by wrap ID. */
   const held = new Map();
   /**
-   * Reveals whose response hasn't arrived. Repeating the same call within a minute still returns the value.
-   * @type {Map<string, ReturnType<typeof poster>>}
+   * Reveals whose response hasn't arrived, keyed by wrap ID. Repeating the same call within a minute still returns the values.
+   * @type {Map<string, RevealCall>}
    */
   const asked = new Map();
+  /** @type {Set<string>} The wrap IDs of all values that have arrived, including those that were cleared since. */
+  const received = new Set();
   const list = h('ul', {class: 'values'});
   const all = h('div', {class: 'buttons'});
   const fault = faultLine();
@@ -71,24 +79,39 @@ export function revealedValues(requestId, wiped) {
   // Ending access makes the values expire at that moment, which is still in the future if our clock is slow.
   const waits = (/** @type {Wrap} */ wrap) => !held.has(wrap.id) && (asked.has(wrap.id) || !wrap.consumed && secondsUntil(wrap.expires_at) > maxClockError);
 
+  /**
+   * Reveals as many of the call's values as fit into a page.
+   * @param {RevealCall} call
+   */
+  async function revealPage(call) {
+    const settle = () => call.wraps.forEach((wrap) => asked.delete(wrap.id));
+    for (const wrap of call.wraps) asked.set(wrap.id, call);
+    const keys = call.wraps.map((wrap) => wrap.key_name ?? '');
+    /** @type {{values: {wrap_id: string, value: string}[]}} */
+    const {values} = await call.post('reveals', {requests: [{id: requestId, keys}]}).catch((error) => {
+      // After any other error, keep the call. The server may have handed out the values, and only the same Idempotency-Key can retrieve them.
+      if (isProblem(error, 'wrap_consumed', 'wrap_expired') || error instanceof Cancelled) settle();
+      throw error;
+    });
+    settle();
+    for (const {wrap_id: id, value} of values) {
+      held.set(id, {...heldFrom(value), isShown: isWatched});
+      received.add(id);
+    }
+    for (const wrap of wraps) wrap.consumed ||= received.has(wrap.id);
+    setText(statusLine, call.wraps.length === 1
+      ? `Revealed ${nameOf(call.wraps[0])}. You can copy or save it.`
+      : `Revealed ${counted(values.length, 'value')}. You can copy or save them.`);
+    draw();
+  }
+
   /** @param {Wrap[]} wanted */
   async function reveal(wanted) {
     isWatched = true;
-    for (const wrap of wanted) {
+    for (let left = wanted; left.length > 0; left = left.filter((wrap) => !received.has(wrap.id))) {
       // Stop if the user has left the page, because any value revealed now would be lost.
       if (listening.signal.aborted) return;
-      const post = asked.get(wrap.id) ?? poster();
-      asked.set(wrap.id, post);
-      const {value} = await post(`requests/${requestId}/wraps/${wrap.id}/consume`).catch((error) => {
-        // After any other error, keep the poster. The server may have handed out the value, and only the same Idempotency-Key can retrieve it.
-        if (isProblem(error, 'wrap_consumed', 'wrap_expired') || error instanceof Cancelled) asked.delete(wrap.id);
-        throw error;
-      });
-      held.set(wrap.id, {...heldFrom(value), isShown: isWatched});
-      asked.delete(wrap.id);
-      wrap.consumed = true;
-      setText(statusLine, `Revealed ${nameOf(wrap)}. You can copy or save it.`);
-      draw();
+      await revealPage(left.map((wrap) => asked.get(wrap.id)).find(Boolean) ?? {wraps: left, post: poster()});
     }
     reloadData();
   }

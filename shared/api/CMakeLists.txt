@@ -18,6 +18,7 @@ sb_add_library(sb_api
         provider_types.cpp
         quorum.cpp
         request_text.cpp
+        reveal_selection.cpp
         rule_text.cpp
         secret_name.cpp
         secret_size.cpp

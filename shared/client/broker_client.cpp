@@ -12,6 +12,7 @@
 
 #include <algorithm>
 
+#include <QHash>
 #include <QPointer>
 #include <QTimer>
 #include <QUrl>
@@ -87,22 +88,65 @@ ApiResult<LoginSession> loginSession(const HttpResponse &response)
     return session;
 }
 
-ApiResult<RevealedValue> revealedValue(const HttpResponse &response)
+core::Result<RevealedValue> revealedValue(const codec::JsonNode &node)
 {
-    const auto body = JsonDocument::parseObject(response.text());
+    if (!node.isObject())
+        return core::failure(core::ErrorCode::InvalidField, u"A value is not an object."_s);
+    ObjectReader reader(node, Strictness::Lenient);
+    reader.require(u"value");
+    RevealedValue revealed{
+        .wrapId = reader.requiredUuid(u"wrap_id"),
+        .requestId = reader.requiredUuid(u"request_id"),
+        .keyName = reader.text(u"key_name").value_or(QString()),
+        .value = reader.base64(u"value").value_or(core::SecretBytes()),
+        .type = api::fromName<api::ValueType>(reader.text(u"type").value_or(QString()))};
+    if (const auto read = reader.finish(); !read)
+        return core::failure(read);
+    return revealed;
+}
+
+ApiResult<RevealedPage> revealedPage(const HttpResponse &response)
+{
+    const auto body = JsonDocument::parseObject(response.text(), maxValuesIn(response));
     if (!body)
         return malformed(response, body.error());
     ObjectReader reader(body->root(), Strictness::Lenient);
-    RevealedValue revealed;
-    revealed.wrapId = reader.requiredUuid(u"wrap_id");
-    revealed.keyName = reader.text(u"key_name").value_or(QString());
-    auto value = reader.base64(u"value");
-    if (!value)
-        reader.fault(u"/value"_s, u"is required"_s);
+    RevealedPage page{.remaining = api::readSelections(reader, u"remaining")};
+    const auto values = reader.array(u"values");
+    for (const codec::JsonNode &node :
+         values ? values->elements() : std::vector<codec::JsonNode>()) {
+        auto value = revealedValue(node);
+        if (!value)
+            return malformed(response, value.error());
+        page.values.push_back(std::move(*value));
+    }
+    if (page.values.empty())
+        reader.fault(u"/values"_s, u"must not be empty"_s);
     if (const auto read = reader.finish(); !read)
         return malformed(response, read.error());
-    revealed.value = std::move(*value);
-    return revealed;
+    return page;
+}
+
+/// Returns whether the page accounts for each selected key exactly once, and has no other key.
+/// Callers rely on this, even if they don't trust the server.
+bool matchesSelections(const RevealedPage &page,
+                       const std::vector<api::RevealSelection> &selections)
+{
+    QHash<QUuid, QStringList> keysByRequest;
+    for (const RevealedValue &value : page.values)
+        keysByRequest[value.requestId].append(value.keyName);
+    for (const api::RevealSelection &rest : page.remaining) {
+        if (rest.keys.isEmpty())
+            return false;
+        keysByRequest[rest.requestId] += rest.keys;
+    }
+    for (const api::RevealSelection &selection : selections) {
+        QStringList keys = keysByRequest.take(selection.requestId);
+        if (keys.isEmpty() || keys.removeDuplicates() > 0 ||
+            (!selection.keys.isEmpty() && !std::ranges::is_permutation(keys, selection.keys)))
+            return false;
+    }
+    return keysByRequest.isEmpty();
 }
 
 /// A call that may be sent again. Its body may hold secret values, so the last owner wipes it.
@@ -287,26 +331,34 @@ void BrokerClient::exchange(ApiCall call, QObject *context,
     send<DocumentResponse>(std::move(call), context, std::move(callback), documentResponse);
 }
 
-void BrokerClient::reveal(const QUuid &requestId, const QUuid &wrapId, QObject *context,
-                          ResponseCallback<RevealedValue> callback, bool isSealed) const
+void BrokerClient::reveal(const std::vector<api::RevealSelection> &selections,
+                          const QString &idempotencyKey, QObject *context,
+                          ResponseCallback<RevealedPage> callback) const
 {
     using namespace std::chrono_literals;
-    const QString query =
-        isSealed ? queryText({{contract::query_names::sealed, u"true"_s}}) : QString();
+    JsonWriter json;
+    json.beginObject();
+    api::writeSelections(json, u"requests", selections);
+    json.endObject();
     // Close the connection afterward, because it would keep the last decrypted data in its buffers.
-    const ApiCall call{.method = "POST"_ba,
-                       .path =
-                           contract::pathOf(routes::requestWrapConsume, requestId, wrapId) + query,
-                       .headers = {{"Connection"_ba, "close"_ba},
-                                   {"Idempotency-Key"_ba, makeIdempotencyKey().toLatin1()}}};
-    revealUntil(QDeadlineTimer(revealTimeout), 250ms, call, context, std::move(callback));
+    ApiCall call{
+        .method = "POST"_ba, .path = contract::pathOf(routes::reveals), .body = json.take()};
+    call.headers = {{"Connection"_ba, "close"_ba},
+                    {"Idempotency-Key"_ba, idempotencyKey.toLatin1()}};
+    revealUntil(QDeadlineTimer(revealTimeout), 250ms, call, context,
+                [selections, callback = std::move(callback)](ApiResult<RevealedPage> page) {
+                    if (!page || matchesSelections(*page, selections))
+                        return callback(std::move(page));
+                    callback(apiFailure(ApiError::malformed(
+                        u"The server's response does not have the requested keys."_s, 200)));
+                });
 }
 
 void BrokerClient::revealUntil(const QDeadlineTimer &end, std::chrono::milliseconds pause,
                                const ApiCall &call, QObject *context,
-                               ResponseCallback<RevealedValue> callback) const
+                               ResponseCallback<RevealedPage> callback) const
 {
-    auto take = [=, this, callback = std::move(callback)](ApiResult<RevealedValue> response) {
+    auto take = [=, this, callback = std::move(callback)](ApiResult<RevealedPage> response) {
         constexpr std::chrono::milliseconds maxPause(4'000);
         if (response || !response.error().isTransient() ||
             !response.error().refusedCertificate.isEmpty())
@@ -315,9 +367,9 @@ void BrokerClient::revealUntil(const QDeadlineTimer &end, std::chrono::milliseco
             pause, std::chrono::seconds(response.error().error.retryAfterSeconds));
         if (end.remainingTime() < wait.count())
             return callback(std::move(response));
-        // This attempt may have consumed the value, so a later failure must stay in doubt too.
+        // This attempt may have consumed the values, so a later failure must stay in doubt too.
         const auto finish =
-            [callback, wasInDoubt = response.error().isInDoubt](ApiResult<RevealedValue> last) {
+            [callback, wasInDoubt = response.error().isInDoubt](ApiResult<RevealedPage> last) {
                 if (!last && wasInDoubt)
                     last.error().isInDoubt = true;
                 callback(std::move(last));
@@ -326,7 +378,7 @@ void BrokerClient::revealUntil(const QDeadlineTimer &end, std::chrono::milliseco
             revealUntil(end, std::min(pause * 2, maxPause), call, context, finish);
         });
     };
-    send<RevealedValue>(call, context, std::move(take), revealedValue);
+    send<RevealedPage>(call, context, std::move(take), revealedPage);
 }
 
 } // namespace sb::client

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "shared/api/access_request.h"
+#include "shared/api/reveal_selection.h"
 #include "shared/client/api_channel.h"
 #include "shared/codec/json_reader.h"
 #include "shared/core/secret_bytes.h"
@@ -57,6 +58,14 @@ struct RevealedValue
     core::SecretBytes value = {};
     /// Unset if the agent didn't report a type.
     std::optional<api::ValueType> type = {};
+};
+
+struct RevealedPage
+{
+    /// At least one.
+    std::vector<RevealedValue> values = {};
+    /// What to pass to BrokerClient::reveal for the next page. Empty after the last one.
+    std::vector<api::RevealSelection> remaining = {};
 };
 
 /// One key of a patch.
@@ -159,11 +168,12 @@ public:
     void exchange(ApiCall call, QObject *context,
                   ResponseCallback<DocumentResponse> callback) const;
 
-    /// Reveals a value. This works only once, because the server then deletes the value. Transient
-    /// errors are retried, since the server returns the same value again for one minute. Set
-    /// `isSealed` if the request has a signed order.
-    void reveal(const QUuid &requestId, const QUuid &wrapId, QObject *context,
-                ResponseCallback<RevealedValue> callback, bool isSealed = false) const;
+    /// Reveals as many of the selected values as fit into a page. This works only once, because the
+    /// server then deletes them. If any selected value can't be revealed, none is. Transient errors
+    /// are retried, since the server returns the same page again for one minute. All pages can use
+    /// the same `idempotencyKey`.
+    void reveal(const std::vector<api::RevealSelection> &selections, const QString &idempotencyKey,
+                QObject *context, ResponseCallback<RevealedPage> callback) const;
 
 private:
     using Observer = std::function<void(const CallReport &)>;
@@ -173,7 +183,7 @@ private:
 
     void revealUntil(const QDeadlineTimer &end, std::chrono::milliseconds pause,
                      const ApiCall &call, QObject *context,
-                     ResponseCallback<RevealedValue> callback) const;
+                     ResponseCallback<RevealedPage> callback) const;
 
     void callWithProof(const ApiCall &call, QObject *context, HttpCallback callback) const;
 

@@ -54,6 +54,7 @@ const std::vector<ExpectedBody> &expectedBodies()
         {"POST", Ok, u"not_erased", {userEraseName}},
         {"POST", Ok, u"key_name", {linkOpen}},
         {"POST", Ok, u"wrap_id", {requestWrapConsume}},
+        {"POST", Ok, u"values", {reveals}},
         {"POST", Ok, u"is_locked", {requestsPreview}},
         {"POST", Ok, u"members", {requestSetsCheck}},
         {"POST", Ok, u"token", {decisionsPreview}},

@@ -674,7 +674,8 @@ class DishonestServer(LockedTest):
         """Lets the server offer `value` as that of the key A, as often as it is asked."""
         wrap = {"id": str(uuid.uuid4()), "key_name": "A", "consumed": False, "expires_at": "2099-01-01T00:00:00Z"}
         site.proxy.lies[f"/requests/{request['id']}/wraps"] = lambda _: [wrap]
-        site.proxy.lies["/consume"] = lambda _: {"wrap_id": wrap["id"], "key_name": "A", "value": base64.b64encode(b"false" * 9).decode()} | value
+        false = {"wrap_id": wrap["id"], "request_id": request["id"], "value": base64.b64encode(b"false" * 9).decode()}
+        site.proxy.lies["/reveals"] = lambda _: {"values": [false | value | {"key_name": "A"}], "remaining": []}
 
     def test_reveal_rejects_unsealed_value(self):
         request = site.execute("read file prod/db --key A")
@@ -685,7 +686,7 @@ class DishonestServer(LockedTest):
     def test_reveal_rejects_value_sealed_for_another_key(self):
         request = site.execute("read file prod/db --key A --key B")
         site.sbctl("developer", "reveal", request["id"], "--key", "B")
-        self.offer(request, next(json.loads(call.response) for call in site.proxy.calls if call.name.endswith("/consume")))
+        self.offer(request, next(json.loads(call.response)["values"][0] for call in site.proxy.calls if call.name.endswith("/reveals")))
         self.check_not_revealed(request, "not sealed for this order and key")
 
     def test_reveal_reports_withheld_value(self):

@@ -118,8 +118,9 @@ def database_user(stage):
         envelope = seal(stage.api(f"POST {path}/dek", {}, headers))
         stage.api(f"POST {path}/wraps", {"request_id": read["id"], "key_name": key, "envelope": envelope}, claimed)
     stage.api(f"POST {job}/complete", {"status": "succeeded"}, claimed)
-    for wrap in stage.api(f"GET {request}/wraps"):
-        stage.api(f"POST {request}/wraps/{wrap['id']}/consume", {})
+    first, second = stage.api(f"GET {request}/wraps")
+    stage.api(f"POST {request}/wraps/{first['id']}/consume", {})
+    stage.api("POST /reveals", {"requests": [{"id": read["id"], "keys": [second["key_name"]]}]})
 
     stage.api(f"POST {request}/end-access", {})
     job, claimed = claim("revoke")

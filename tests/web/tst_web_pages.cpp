@@ -211,12 +211,12 @@ void TestWebPages::revealedValueIsMaskedAndLeavingWithoutCopyingNeedsConfirmatio
     person.press(u"shop/staging/mailer"_s);
     person.see(u"Reveal all"_s);
     person.checkLayout(u"ready"_s);
-    // The first value is used up, but its answer is late, and then it is an error.
+    // The values are used up, but the response is late, and then it is an error.
     person.browser.evaluate(uR"(
         const real = fetch;
         window.fetch = async (url, options) => {
             const reply = await real(url, options);
-            if (!url.href.endsWith('/consume') || window.answer) return reply;
+            if (!url.href.endsWith('/reveals') || window.answer) return reply;
             await new Promise((resolve) => window.answer = resolve);
             return new Response('{"error":"unavailable"}', {status: 503, headers: {'Content-Type': 'application/problem+json'}});
         };)"_s);

@@ -218,7 +218,7 @@ void copyAndSaveValues(Visitor &person, WebFixture &fixture, const Visit &visit)
         const [real, keystore] = [fetch, arguments[0]];
         window.fetch = async (url, options) => {
             const reply = await real(url, options);
-            return url.href.endsWith('/consume') ? new Response((await reply.text()).replace(btoa('binary'), keystore), reply) : reply;
+            return url.href.endsWith('/reveals') ? new Response((await reply.text()).replace(btoa('binary'), keystore), reply) : reply;
         };)"_s,
                             {QString::fromLatin1(keystoreOf(300).toBase64())});
     person.press(u"Reveal all"_s);

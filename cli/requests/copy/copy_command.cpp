@@ -9,6 +9,7 @@
 #include "cli/requests/copy/copy_checks.h"
 #include "cli/requests/copy/folder_copy.h"
 #include "cli/requests/read/awaited_read.h"
+#include "cli/requests/read/value_reveal.h"
 #include "cli/requests/submit/named_targets.h"
 #include "cli/requests/submit/typed_keys.h"
 #include "cli/requests/submit/value_warnings.h"
@@ -280,18 +281,19 @@ QString typeWarning(const Copy &copy, const client::PatchValue &value)
                            u"written as that type. Otherwise, it will be written as text."_s);
 }
 
-int revealAndSubmit(Session &session, const Invocation &given, const Copy &copy, AwaitedRead &read)
+int submitCopy(Session &session, const Invocation &given, const Copy &copy,
+               std::vector<client::RevealedValue> revealed)
 {
     std::vector<client::PatchValue> values;
     QStringList warnings;
     QStringList mistakes;
-    for (const api::WrapInfo &wrap : read.wraps()) {
-        values.push_back({.keyName = copy.renamed(QStringList{wrap.keyName}).first(),
-                          .value = read.reveal(wrap)});
+    for (client::RevealedValue &each : revealed) {
+        values.push_back({.keyName = copy.renamed(QStringList{each.keyName}).first(),
+                          .value = std::move(each.value)});
         if (const QString warning = typeWarning(copy, values.back()); !warning.isEmpty())
             warnings.append(u"Warning: "_s + terminalSafe(warning));
         mistakes +=
-            valueMistakes(copy.destination.type(), nameOfValue(copy.source.target, wrap.keyName),
+            valueMistakes(copy.destination.type(), nameOfValue(copy.source.target, each.keyName),
                           values.back().value);
     }
     confirmWarnings(session, given, mistakes + warnings,
@@ -340,6 +342,7 @@ int copyValues(Session &session, const Invocation &given)
                 (void)read.opener();
             },
             [&] {
+                read.checkWraps();
                 checkBeforeReveal(session, given, copy, read);
                 askBeforeReveal(session, given, copy, read);
             });
@@ -348,8 +351,9 @@ int copyValues(Session &session, const Invocation &given)
             return exit_codes::notFound;
         throw;
     }
+    auto revealed = revealReads(reads);
     try {
-        return revealAndSubmit(session, given, copy, read);
+        return submitCopy(session, given, copy, std::move(revealed.front()));
     } catch (const Stop &) {
         printError(u"The values have already been revealed. To try again, request a new read."_s);
         throw;

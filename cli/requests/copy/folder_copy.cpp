@@ -4,6 +4,7 @@
 #include "cli/locks/plain_question.h"
 #include "cli/requests/copy/copy_checks.h"
 #include "cli/requests/read/read_submission.h"
+#include "cli/requests/read/value_reveal.h"
 #include "cli/requests/submit/set_checks.h"
 #include "cli/requests/submit/set_submission.h"
 #include "cli/requests/submit/value_warnings.h"
@@ -85,12 +86,16 @@ public:
             [&] { checkAgain(); });
     }
 
-    [[nodiscard]] int revealAndSubmit()
+    [[nodiscard]] std::vector<client::PatchValue> reveal()
     {
         std::vector<client::PatchValue> values;
-        values.reserve(m_reads.size());
-        for (std::size_t at = 0; at < m_reads.size(); ++at)
-            values.push_back({.value = reveal(at)});
+        for (std::vector<client::RevealedValue> &ofRead : revealReads(m_reads))
+            values.push_back({.value = std::move(ofRead.front().value)});
+        return values;
+    }
+
+    [[nodiscard]] int submit(std::vector<client::PatchValue> &values)
+    {
         QStringList mistakes;
         for (std::size_t at = 0; at < values.size(); ++at) {
             checkValueOfMember(m_destinations[at], values[at].value);
@@ -162,16 +167,6 @@ private:
                               stopAtOutdatedRead);
     }
 
-    [[nodiscard]] core::SecretBytes reveal(std::size_t at)
-    {
-        try {
-            return m_reads[at].reveal(m_reads[at].wraps().front());
-        } catch (const Stop &) {
-            withdrawReads(m_reads, at + 1);
-            throw;
-        }
-    }
-
     Session &m_session;
     const Invocation &m_given;
     /// Suffixes for the reasons of the changes and of the reads, respectively.
@@ -196,8 +191,9 @@ int copyFolder(Session &session, const Invocation &given, const Folder &source)
     FolderCopy copy(session, given, source, *destination);
     copy.confirm();
     copy.awaitValues(timeoutOf(given));
+    auto values = copy.reveal();
     try {
-        return copy.revealAndSubmit();
+        return copy.submit(values);
     } catch (const Stop &) {
         printError(u"The values have already been revealed. To try again, request a new read."_s);
         throw;

@@ -122,20 +122,9 @@ void AwaitedRead::checkWraps()
     }
 }
 
-core::SecretBytes AwaitedRead::reveal(const WrapInfo &wrap)
-{
-    using client::RevealedValue;
-    auto response = m_session.wait<RevealedValue>(
-        [&](QObject *context, client::ResponseCallback<RevealedValue> callback) {
-            m_session.api().reveal(m_request.id, wrap.id, context, std::move(callback),
-                                   opener().isSealed());
-        });
-    return std::move(m_session.orStop(opener().open(wrap, std::move(response))).value);
-}
-
 ValueOpener &AwaitedRead::opener()
 {
-    return m_opener ? *m_opener : m_opener.emplace(m_session, m_request.id);
+    return m_opener ? *m_opener : m_opener.emplace(m_session, m_request);
 }
 
 bool AwaitedRead::mayWithdraw() const

@@ -34,6 +34,8 @@ public:
 
     [[nodiscard]] const QUuid &requestId() const { return m_request.id; }
 
+    [[nodiscard]] const QStringList &keys() const { return m_keys; }
+
     [[nodiscard]] Session &session() const { return m_session; }
 
     [[nodiscard]] bool isReachable() const { return m_isReachable; }
@@ -51,14 +53,14 @@ public:
     /// True if this command submitted the request as a member of a set.
     [[nodiscard]] bool isMember() const { return m_isMember; }
 
-    /// Ends the command unless each key has a value that can be revealed.
+    /// Lists the values, and ends the command unless each key has one that can be revealed. A
+    /// reveal checks this too, so it's only for commands that need to know sooner.
     void checkWraps();
 
     /// Only valid after checkWraps().
     [[nodiscard]] const std::vector<api::WrapInfo> &wraps() const { return m_wraps; }
 
     [[nodiscard]] ValueOpener &opener();
-    [[nodiscard]] core::SecretBytes reveal(const api::WrapInfo &wrap);
     /// True if this command created the request, and it's open or has values.
     [[nodiscard]] bool mayWithdraw() const;
 

@@ -10,7 +10,6 @@
 #include "cli/requests/view/key_view.h"
 #include "shared/api/provider_types.h"
 #include "shared/core/private_file.h"
-#include "shared/core/uuid_text.h"
 
 namespace sb::cli {
 
@@ -49,17 +48,25 @@ int readByName(Session &session, const Invocation &typed)
         keys.append(api::valueKey.toString());
     confirmTargets(session, given, targets, api::RequestType::Read, keys);
     AwaitedReads reads;
-    awaitReads(reads, timeout, u"Nothing was revealed."_s,
-               [&] { reads.emplace_back(session, keys).request(targets.front().draft); });
-    given.positionals.insert(u"request"_s, core::toText(reads.front().requestId()));
+    AwaitedRead &read = reads.emplace_back(session, keys);
+    awaitReads(
+        reads, timeout, u"Nothing was revealed."_s, [&] { read.request(targets.front().draft); },
+        [&] {
+            // The output depends on the names of the keys.
+            if (keys.isEmpty())
+                read.checkWraps();
+        });
     // If only one key is read into a file or pipe, write just its exact value.
     if (session.form() == OutputForm::Table && (isToFile || !terminalWidth())) {
-        if (keys.isEmpty() && returnedSingleValue(session, targets.front(), reads.front()))
+        if (keys.isEmpty() && returnedSingleValue(session, targets.front(), read))
             keys.append(api::valueKey.toString());
         if (keys.size() == 1)
             given.options.insert(keyOption, keys);
     }
-    return revealValues(session, given, reads.front().current());
+    const int exitCode = revealAwaited(given, read);
+    if (exitCode == exit_codes::notFound)
+        withdrawReads(reads);
+    return exitCode;
 }
 
 } // namespace

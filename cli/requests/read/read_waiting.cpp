@@ -133,8 +133,6 @@ void awaitReads(AwaitedReads &reads, std::optional<std::chrono::milliseconds> ti
     try {
         begin();
         waitForAllReads(reads, end, consequence);
-        for (AwaitedRead &read : reads)
-            read.checkWraps();
         if (check)
             check();
         stopIfInterrupted(consequence);

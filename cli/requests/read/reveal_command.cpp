@@ -8,6 +8,7 @@
 #include "cli/locks/value_opener.h"
 #include "cli/requests/read/repeat_reveal.h"
 #include "cli/requests/read/saved_parts.h"
+#include "cli/requests/read/value_reveal.h"
 #include "cli/requests/view/request_view.h"
 #include "cli/requests/view/set_scope.h"
 #include "cli/terminal/host.h"
@@ -27,14 +28,11 @@
 
 #include <QFileInfo>
 #include <QJsonObject>
-#include <QTime>
-#include <QTimer>
 
 namespace sb::cli {
 
 using namespace Qt::StringLiterals;
 using api::WrapInfo;
-using client::ResponseCallback;
 using client::RevealedValue;
 using codec::JsonWriter;
 
@@ -233,17 +231,6 @@ QString proposeRequest(Session &session)
     stop(u"None of your requests has values to reveal."_s, exit_codes::notFound);
 }
 
-/// Prints a notice if the call takes more than 2 seconds. Finishing the call destroys `context`,
-/// which cancels the notice.
-void warnIfOverdue(QObject *context)
-{
-    const QString end =
-        QTime::currentTime().addSecs(int(client::revealTimeout.count())).toString(u"HH:mm:ss"_s);
-    QTimer::singleShot(std::chrono::seconds(2), context, [end] {
-        printError(u"The server is not responding. Retrying until %1."_s.arg(end));
-    });
-}
-
 /// Returns the request after printing its warnings. Without the request, we can't tell whether any
 /// keys are missing, so a failure ends the command unless only one key is wanted.
 std::optional<api::AccessRequest> reviewRead(const Session &session, const Invocation &given,
@@ -339,41 +326,7 @@ struct RevealProgress
 {
     std::vector<RevealedValue> values = {};
     QStringList missing = {};
-    /// Whether this command has, or may have, consumed a value.
-    bool hasUsedUp = false;
 };
-
-/// Reveals the wraps until one fails. Returns the exit code.
-int revealEach(Session &session, ValueOpener &opener, const QUuid &requestId,
-               const std::vector<WrapInfo> &wraps, RevealProgress &progress)
-{
-    try {
-        for (const WrapInfo &wrap : wraps) {
-            auto response = session.wait<RevealedValue>(
-                [&](QObject *context, ResponseCallback<RevealedValue> callback) {
-                    warnIfOverdue(context);
-                    session.api().reveal(requestId, wrap.id, context, std::move(callback),
-                                         opener.isSealed());
-                });
-            progress.hasUsedUp = progress.hasUsedUp || response || response.error().isInDoubt;
-            auto value = opener.open(wrap, std::move(response));
-            if (!value) {
-                const int exitCode = session.reportCause(value.error());
-                if (value.error().isInDoubt)
-                    printError(terminalSafe(
-                        u"The server may have already marked the value of %1 as revealed."_s.arg(
-                            wrap.keyName)));
-                return exitCode;
-            }
-            progress.values.push_back(std::move(*value));
-            progress.missing.removeOne(wrap.keyName);
-        }
-    } catch (const Stop &stopped) {
-        // This happens if a pipeline couldn't log in again.
-        return stopped.exitCode;
-    }
-    return exit_codes::done;
-}
 
 void keepAsPart(const OutputTarget &output, const RevealProgress &progress)
 {
@@ -433,11 +386,16 @@ int revealRest(Session &session, const Invocation &given, ValueOpener &opener,
         });
         confirmOmissions(given, *request, absent, revealedBefore);
     }
-    const int exitCode = revealEach(session, opener, QUuid(requestId), wraps, progress);
+    auto [values, exitCode, hasUsedUp] =
+        wraps.empty() ? RevealOutcome() : revealKeys(session, {{&opener, progress.missing}});
+    for (RevealedValue &value : values) {
+        progress.missing.removeOne(value.keyName);
+        progress.values.push_back(std::move(value));
+    }
     if (exitCode == exit_codes::done) {
         const int handed = outputValues(session, given, progress.values);
         if (handed != exit_codes::done && given.has(u"--out"_s)) {
-            if (progress.hasUsedUp)
+            if (hasUsedUp)
                 keepAsPart(output, progress);
             return handed;
         }
@@ -449,16 +407,22 @@ int revealRest(Session &session, const Invocation &given, ValueOpener &opener,
     if (!progress.values.empty())
         printError(terminalSafe(
             u"These keys were not received: %1."_s.arg(progress.missing.join(u", "_s))));
-    if (usesParts(given) && progress.hasUsedUp)
+    if (usesParts(given) && hasUsedUp)
         keepAsPart(output, progress);
     else if (!given.has(u"--out"_s) && !progress.values.empty())
         (void)outputValues(session, given, progress.values);
     return exitCode;
 }
 
-} // namespace
+OutputTarget outputOf(const Session &session, const Invocation &given, const QString &requestId)
+{
+    return {.file = given.value(u"--out"_s),
+            .namedId = requestId,
+            .readId = requestId,
+            .login = session.tokens()};
+}
 
-int revealValues(Session &session, const Invocation &given, const api::AccessRequest &known)
+int revealValues(Session &session, const Invocation &given)
 {
     const bool isNamed = given.positionals.contains(requestArgument);
     if (isNamed)
@@ -478,10 +442,7 @@ int revealValues(Session &session, const Invocation &given, const api::AccessReq
         wraps.empty() || std::ranges::any_of(wraps, [](const WrapInfo &wrap) {
             return wrap.consumed || wrap.expiresAt <= core::SystemClock().now();
         });
-    OutputTarget output{.file = given.value(u"--out"_s),
-                        .namedId = requestId,
-                        .readId = requestId,
-                        .login = session.tokens()};
+    OutputTarget output = outputOf(session, given, requestId);
     if (const QString repeatId = isAnyMissing && !opener.isSealed()
                                      ? requestRepeatReveal(session, requestId, key)
                                      : QString();
@@ -489,10 +450,24 @@ int revealValues(Session &session, const Invocation &given, const api::AccessReq
         output.readId = repeatId;
         wraps = wrapsOf(session, repeatId, key);
     }
-    const int exitCode = revealRest(session, given, opener, output, std::move(wraps), known);
+    const int exitCode = revealRest(session, given, opener, output, std::move(wraps), {});
     if (exitCode == exit_codes::done && usesParts(given))
         removeParts(output);
     return exitCode;
+}
+
+} // namespace
+
+int revealAwaited(const Invocation &given, AwaitedRead &read)
+{
+    // The request is new, so none of its keys has been revealed yet.
+    std::vector<WrapInfo> wraps = read.wraps();
+    for (const QString &key : read.keys())
+        wraps.push_back({.keyName = key});
+    Session &session = read.session();
+    return revealRest(session, given, read.opener(),
+                      outputOf(session, given, core::toText(read.requestId())), std::move(wraps),
+                      read.current());
 }
 
 std::vector<Command> revealCommands()
@@ -524,9 +499,7 @@ std::vector<Command> revealCommands()
          .examples = {u"sbctl reveal d68d11b5"_s,
                       u"sbctl reveal d68d11b5 --key TLS_KEY --out key.pem"_s,
                       u"sbctl reveal d68d11b5 -o env --out .env"_s},
-         .run = [](Session &session, const Invocation &given) {
-             return revealValues(session, given, {});
-         }}};
+         .run = revealValues}};
 }
 
 } // namespace sb::cli

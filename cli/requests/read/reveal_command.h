@@ -2,12 +2,12 @@
 #pragma once
 
 #include "cli/core/command_table.h"
-#include "cli/core/session.h"
+#include "cli/requests/read/awaited_read.h"
 
 namespace sb::cli {
 
-/// Runs `sbctl reveal`. `known` is the request if the caller just fetched it, and empty otherwise.
-[[nodiscard]] int revealValues(Session &session, const Invocation &given,
-                               const api::AccessRequest &known);
+/// Reveals and outputs the values of a read that this command submitted, like `sbctl reveal`. A
+/// read of all keys must have listed them with `checkWraps`.
+[[nodiscard]] int revealAwaited(const Invocation &given, AwaitedRead &read);
 
 } // namespace sb::cli

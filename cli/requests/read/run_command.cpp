@@ -6,6 +6,7 @@
 #include "cli/requests/read/current_keys.h"
 #include "cli/requests/read/read_submission.h"
 #include "cli/requests/read/run_reads.h"
+#include "cli/requests/read/value_reveal.h"
 #include "cli/requests/view/request_view.h"
 #include "cli/terminal/other_program.h"
 #include "cli/terminal/terminal_text.h"
@@ -13,7 +14,6 @@
 #include "shared/core/wording.h"
 
 #include <algorithm>
-#include <map>
 #include <ranges>
 
 #include <QFileInfo>
@@ -22,7 +22,7 @@
 namespace sb::cli {
 
 using namespace Qt::StringLiterals;
-using api::WrapInfo;
+using client::RevealedValue;
 
 namespace {
 
@@ -55,25 +55,18 @@ void checkSecretOrRequest(const Invocation &given)
              u" uses an existing request. Omit the secret and any options for a new request."_s);
 }
 
-core::SecretBytes revealForVariable(AwaitedRead &read, const WrapInfo &wrap)
+void setVariables(OtherProgram &program, const std::vector<RevealedValue> &values,
+                  const KeysByVariable &variables)
 {
-    core::SecretBytes value = read.reveal(wrap);
-    if (viewOf(value).contains('\0'))
-        stop(u"The value of %1 contains a NUL byte and cannot be stored in a variable. The command "
-             u"was not started. Request the value again and write it to a file with “sbctl "
-             u"reveal”."_s.arg(core::quoted(wrap.keyName)));
-    return value;
-}
-
-void revealInto(OtherProgram &program, AwaitedRead &read, const KeysByVariable &variables)
-{
-    warnOfRead(read.current());
-    std::map<QString, core::SecretBytes> values;
-    for (const WrapInfo &wrap : read.wraps())
-        values.emplace(wrap.keyName, revealForVariable(read, wrap));
-    read.opener().finish();
-    for (const auto &[name, key] : variables)
-        program.variables.emplace_back(name, values.at(key).clone());
+    for (const auto &[name, key] : variables) {
+        // BrokerClient::reveal has checked that each key has a value.
+        const auto &value = std::ranges::find(values, key, &RevealedValue::keyName)->value;
+        if (viewOf(value).contains('\0'))
+            stop(u"The value of %1 contains a NUL byte and cannot be stored in a variable. The "
+                 u"command was not started. Request the value again and write it to a file with "
+                 u"“sbctl reveal”."_s.arg(core::quoted(key)));
+        program.variables.emplace_back(name, value.clone());
+    }
 }
 
 void checkForNewKeys(Session &session, const std::vector<ReadGroup> &groups)
@@ -115,14 +108,11 @@ int runWithValues(Session &session, const Invocation &given)
     };
     awaitReads(reads, timeout, u"The command was not started."_s, request,
                [&] { checkForNewKeys(session, groups); });
-    for (std::size_t at = 0; at < reads.size(); ++at) {
-        try {
-            revealInto(program, reads[at], variables[at]);
-        } catch (const Stop &) {
-            withdrawReads(reads, at + 1);
-            throw;
-        }
-    }
+    for (const AwaitedRead &read : reads)
+        warnOfRead(read.current());
+    for (const auto values = revealReads(reads);
+         const auto &[ofRead, names] : std::views::zip(values, variables))
+        setVariables(program, ofRead, names);
     const auto code = runInstead(program);
     if (!code)
         stop(terminalSafe(u"The values were revealed, but %1 could not be started: %2."_s.arg(

@@ -10,6 +10,7 @@
 #include "shared/lock/order_request.h"
 
 #include <algorithm>
+#include <iterator>
 
 #include <QKeyEvent>
 
@@ -176,16 +177,56 @@ void RevealDialog::showValues(const std::vector<api::WrapInfo> &wraps)
 
 void RevealDialog::revealNext()
 {
-    const auto isLeft = [](const RevealedValue *each) { return each->isAvailable(); };
-    const auto next = std::find_if(m_values.begin(), m_values.end(), isLeft);
-    if (next == m_values.end())
+    std::vector<RevealedValue *> left;
+    std::ranges::copy_if(m_values, std::back_inserter(left), [](const RevealedValue *each) {
+        return each->isAvailable() && !each->isLoading();
+    });
+    if (std::ranges::none_of(m_values, &RevealedValue::isAvailable))
         m_isRevealingAll = false;
-    m_all->setVisible(!m_isRevealingAll &&
-                      std::count_if(m_values.begin(), m_values.end(), isLeft) > 1);
-    if (m_isRevealingAll)
-        (*next)->use(SecretReveal::Use::Show);
+    m_all->setVisible(!m_isRevealingAll && left.size() > 1);
+    if (m_isRevealingAll && !left.empty()) {
+        fetch(left);
+        for (RevealedValue *row : left)
+            row->use(SecretReveal::Use::Show);
+    }
     showStatus();
     forgetKeyIfDone();
+}
+
+void RevealDialog::fetch(const std::vector<RevealedValue *> &rows)
+{
+    api::RevealSelection selection{.requestId = m_request.id, .isSealed = *m_order != nullptr};
+    for (RevealedValue *row : rows) {
+        selection.keys.append(row->keyName());
+        row->setLoading(true);
+    }
+    const auto done = [this, rows](client::ApiResult<client::RevealedPage> page) {
+        for (RevealedValue *row : rows)
+            row->setLoading(false);
+        const QString problem = page ? openPage(rows, std::move(*page)) : problemText(page.error());
+        if (problem.isEmpty())
+            return revealNext();
+        m_isRevealingAll = false;
+        showProblem(problem);
+        send();
+    };
+    session().broker().reveal({selection}, client::makeIdempotencyKey(), this, done);
+}
+
+QString RevealDialog::openPage(const std::vector<RevealedValue *> &rows, client::RevealedPage page)
+{
+    if (session().state() != Session::State::Locked)
+        clearProblem();
+    QString problem;
+    for (client::RevealedValue &revealed : page.values) {
+        // BrokerClient::reveal has checked that the page has only the keys of these rows.
+        RevealedValue *row = *std::ranges::find(rows, revealed.keyName, &RevealedValue::keyName);
+        if (auto value = openValue(*m_order, std::move(revealed)))
+            row->open(std::move(*value));
+        else
+            problem = problemText(value.error());
+    }
+    return problem;
 }
 
 void RevealDialog::forgetKeyIfDone()
@@ -201,16 +242,13 @@ void RevealDialog::forgetKeyIfDone()
 
 void RevealDialog::add(const api::WrapInfo &wrap)
 {
-    auto *value = new RevealedValue(session(), m_request.id, wrap, *m_order, this);
+    auto *value = new RevealedValue(session(), wrap, this);
     addItem(*value);
     m_values.push_back(value);
-    connect(value, &RevealedValue::valueWanted, this, &RevealDialog::clearProblem);
-    connect(value, &RevealedValue::revealed, this, &RevealDialog::clearProblem);
-    connect(value, &RevealedValue::revealed, this, &RevealDialog::revealNext);
-    connect(value, &RevealedValue::failed, this, [this](const QString &text) {
-        m_isRevealingAll = false;
-        showProblem(text);
-        send();
+    connect(value, &RevealedValue::valueWanted, this, [this, value] {
+        clearProblem();
+        if (!value->isLoading())
+            fetch({value});
     });
     connect(value, &RevealedValue::forgotten, this, [this] { m_isRevealingAll = false; });
 }

@@ -3,7 +3,9 @@
 #pragma once
 
 #include "console/forms/once_dialog.h"
+#include "console/locks/sealed_values.h"
 #include "console/requests/reveal/revealed_value.h"
+#include "shared/client/call_slot.h"
 
 #include <vector>
 
@@ -32,10 +34,14 @@ private:
     void showName(const QString &secret);
     void showValues(const std::vector<api::WrapInfo> &wraps);
     void add(const api::WrapInfo &wrap);
-    /// Reveals the next value if the user chose “Show all”, and otherwise offers that button.
-    /// Values are fetched one at a time, because a request can have 1,000 of them. Revealing
-    /// deletes a value from the server, so this also avoids losing more after an error.
+    /// Reveals the next page of values if the user chose “Show all”, and otherwise offers that
+    /// button.
     void revealNext();
+    /// Fetches as many of the values as fit into a page, which deletes them from the server.
+    void fetch(const std::vector<RevealedValue *> &rows);
+    /// Hands the values to their rows. Returns what went wrong, if anything.
+    [[nodiscard]] QString openPage(const std::vector<RevealedValue *> &rows,
+                                   client::RevealedPage page);
     void forgetKeyIfDone();
 
     api::AccessRequest m_request;

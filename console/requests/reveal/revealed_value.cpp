@@ -1,6 +1,5 @@
 #include "console/requests/reveal/revealed_value.h"
 
-#include "console/session/error_text.h"
 #include "console/style/text_style.h"
 #include "console/style/time_text.h"
 
@@ -23,16 +22,12 @@ OnceItem itemOfWrap(const api::WrapInfo &wrap)
 
 } // namespace
 
-RevealedValue::RevealedValue(Session &session, const QUuid &requestId, const api::WrapInfo &wrap,
-                             OrderOfValues order, QWidget *parent)
-    : SecretReveal(itemOfWrap(wrap), parent), m_session(session), m_requestId(requestId),
-      m_wrap(wrap), m_order(std::move(order))
+RevealedValue::RevealedValue(Session &session, const api::WrapInfo &wrap, QWidget *parent)
+    : SecretReveal(itemOfWrap(wrap), parent), m_session(session), m_wrap(wrap)
 {
     setObjectName(u"secret-"_s + keyOfWrap(wrap));
     setFocusProxy(findChild<QPushButton *>(u"copy"_s));
     findChild<QPushButton *>(u"toggle"_s)->setObjectName(u"reveal-"_s + keyOfWrap(wrap));
-    connect(this, &SecretReveal::valueWanted, this, &RevealedValue::fetch);
-    connect(&m_call, &client::CallSlot::runningChanged, this, &RevealedValue::showAbsence);
     // Check the clock periodically, because one long timer wouldn't count the time that the
     // computer spends asleep.
     m_clock.callOnTimeout(this, [this] {
@@ -56,20 +51,10 @@ void RevealedValue::update(const api::WrapInfo &wrap)
     showAbsence();
 }
 
-void RevealedValue::fetch()
+void RevealedValue::setLoading(bool isLoading)
 {
-    if (m_call.isRunning())
-        return;
-    QObject *context = m_call.start();
-    const auto done = m_call.ending<client::RevealedValue>(
-        [this](client::ApiResult<client::RevealedValue> response) {
-            if (response)
-                open(std::move(response->value));
-            else
-                Q_EMIT failed(problemText(response.error()));
-        });
-    m_session.broker().reveal(m_requestId, m_wrap.id, context,
-                              opening(m_order, keyOfWrap(m_wrap), done), m_order != nullptr);
+    m_isLoading = isLoading;
+    showAbsence();
 }
 
 void RevealedValue::open(core::SecretBytes value)
@@ -86,8 +71,6 @@ void RevealedValue::open(core::SecretBytes value)
     m_clock.start(std::chrono::seconds(1));
     if (isLocked)
         Q_EMIT forgotten();
-    else
-        Q_EMIT revealed();
 }
 
 bool RevealedValue::isAvailable() const

@@ -22,23 +22,47 @@ void checkUserId(const Request &request)
     orRefuse(checkClaimedIdentity(request.call.actor, request.queryText(name), name));
 }
 
-/// The response contains a secret value.
-Response respondWithValue(const services::RevealedWrap &revealed)
+QByteArray idempotencyKeyOf(const Request &request)
+{
+    return request.header("idempotency-key").value_or(QByteArray());
+}
+
+void writeRevealed(codec::JsonWriter &json, const services::RevealedWrap &revealed)
 {
     const QByteArrayView value(reinterpret_cast<const char *>(revealed.value.data()),
                                static_cast<qsizetype>(revealed.value.size()));
-    codec::JsonWriter json;
     json.beginObject()
         .field(u"wrap_id", revealed.wrapId)
         .field(u"request_id", revealed.requestId)
         .fieldIfPresent(u"key_name", revealed.keyName)
         .base64(u"value", value)
+        .fieldIfPresent(u"type", revealed.type ? api::toName(*revealed.type) : QString())
         .field(u"byte_length", static_cast<std::int64_t>(revealed.value.size()))
         .field(u"content_hash", QString::fromLatin1(revealed.contentHash))
         .field(u"algorithm", u"AES-256-GCM")
         .endObject();
+}
+
+Response respondWithValue(const services::RevealedWrap &revealed)
+{
+    codec::JsonWriter json;
+    writeRevealed(json, revealed);
     Response response = Response::json(json.take());
     response.resourceId = core::toText(revealed.wrapId);
+    response.secretBody = true;
+    return response;
+}
+
+Response respondWithValues(const services::RevealedPage &page)
+{
+    codec::JsonWriter json;
+    json.beginObject().key(u"values").beginArray();
+    for (const services::RevealedWrap &revealed : page.values)
+        writeRevealed(json, revealed);
+    json.endArray();
+    api::writeSelections(json, u"remaining", page.remaining);
+    json.endObject();
+    Response response = Response::json(json.take());
     response.secretBody = true;
     return response;
 }
@@ -79,11 +103,20 @@ void addRevealRoutes(Routes &routes, const services::WrapReveal &reveal)
                     const QUuid id = idOf(request);
                     const QUuid wrapId = orRefuse(request.pathUuid(u"wrap_id"));
                     checkUserId(request);
-                    const QByteArray key = request.header("idempotency-key").value_or(QByteArray());
+                    const QByteArray key = idempotencyKeyOf(request);
                     const bool isSealed = orRefuse(flagQuery(request, names::sealed));
                     return respondWithValue(
                         orRefuse(reveal.reveal(request.call, id, wrapId, key, isSealed)));
                 });
+
+    routes.post(paths::reveals, {.idempotency = Idempotency::Handler}, [&](const Request &request) {
+        const auto body = orRefuse(request.jsonObject());
+        codec::ObjectReader reader(body.root());
+        const auto selections = api::readSelections(reader, u"requests");
+        orRefuse(reader.finish());
+        return respondWithValues(
+            orRefuse(reveal.revealPage(request.call, selections, idempotencyKeyOf(request))));
+    });
 }
 
 void addTimedAccessRoutes(Routes &routes, const services::TimedAccess &access,

@@ -4,6 +4,8 @@
 #include "server/platform/database/json_text.h"
 #include "server/platform/database/row_inserts.h"
 
+#include <QHash>
+
 namespace sb::storage {
 
 using namespace Qt::StringLiterals;
@@ -140,6 +142,51 @@ std::vector<domain::SecretWrap> wraps::listByRequest(Transaction &tx, const QUui
     return wraps;
 }
 
+std::vector<domain::SecretWrap> wraps::lockOfRequests(Transaction &tx,
+                                                      const QList<QUuid> &requestIds, int limit)
+{
+    static const QString lockOrFindBusy = uR"(
+        SELECT w.id FROM secret_wraps w
+        WHERE w.request_id = ANY ((SELECT ?::uuid[])::uuid[])
+          AND (SELECT true FROM secret_wraps l WHERE l.id = w.id FOR UPDATE SKIP LOCKED) IS NULL
+        LIMIT 1)"_s;
+    static const QString listWraps = u"SELECT w.data_key_ciphertext, "_s + wrapMetadata + uR"(
+        FROM secret_wraps w
+        WHERE w.request_id = ANY ((SELECT ?::uuid[])::uuid[]) AND w.superseded_at IS NULL
+        ORDER BY w.created_at, w.id LIMIT ?::integer)"_s;
+
+    // Withdrawing a set, ending an access and disabling a user each go through requests in their
+    // own order, so no order would rule out a deadlock. Instead, never wait while holding a lock.
+    const QString ids = arrayOf(requestIds);
+    tx.send(u"SAVEPOINT sb_wraps"_s);
+    while (const auto busy = tx.queryRow(lockOrFindBusy, {ids})) {
+        tx.send(u"ROLLBACK TO SAVEPOINT sb_wraps"_s);
+        tx.execute(u"SELECT FROM secret_wraps WHERE id = ? FOR UPDATE"_s, {busy->uuid("id"_L1)});
+    }
+    std::vector<domain::SecretWrap> wraps;
+    for (const auto rows = tx.query(listWraps, {ids, limit}); const Row &row : rows) {
+        wraps.push_back(metadataFrom(row));
+        wraps.back().dataKeyCiphertext = row.bytes("data_key_ciphertext"_L1);
+    }
+    return wraps;
+}
+
+std::vector<domain::SecretWrap> wraps::findMany(Transaction &tx, const QList<QUuid> &ids)
+{
+    static const QString findWraps =
+        selectWrap + u"WHERE w.id = ANY ((SELECT ?::uuid[])::uuid[])"_s;
+
+    QHash<QUuid, domain::SecretWrap> found;
+    for (const auto rows = tx.query(findWraps, {arrayOf(ids)}); const Row &row : rows)
+        found.insert(row.uuid("id"_L1), wrapFrom(row));
+    std::vector<domain::SecretWrap> wraps;
+    for (const QUuid &id : ids) {
+        if (found.contains(id))
+            wraps.push_back(found.take(id));
+    }
+    return wraps;
+}
+
 std::vector<domain::SecretWrap> wraps::listCheckResults(Transaction &tx,
                                                         const QList<QUuid> &requestIds)
 {
@@ -199,29 +246,27 @@ void wraps::markConsumedByAgent(Transaction &tx, const QList<QUuid> &ids, const 
     tx.send(consumeByAgent, {agentId, claimId, arrayOf(ids)});
 }
 
-bool wraps::consumeByUser(Transaction &tx, const QUuid &id, const QUuid &userId)
+QSet<QUuid> wraps::consumeByUser(Transaction &tx, const QList<QUuid> &ids, const QUuid &userId,
+                                 const QByteArray &mark)
 {
-    static const QString consumeOnce = uR"(
-        UPDATE secret_wraps
-        SET consumed_at = clock_timestamp(), consumed_by_user = ?, encrypted_value = NULL, nonce = NULL,
-            data_key_ciphertext = NULL, shredded_at = clock_timestamp()
-        WHERE id = ? AND consumed_at IS NULL AND shredded_at IS NULL AND superseded_at IS NULL
-          AND expires_at > clock_timestamp())"_s;
+    static const QString consume = uR"(
+        UPDATE secret_wraps SET consumed_at = clock_timestamp(), %1, consumed_by_user = ?
+        WHERE id = ANY ((SELECT ?::uuid[])::uuid[]) AND consumed_at IS NULL AND encrypted_value IS NOT NULL
+          AND expires_at > clock_timestamp()
+        RETURNING id)"_s;
+    static const QString consumeAndShred = consume.arg(
+        u"encrypted_value = NULL, nonce = NULL, data_key_ciphertext = NULL, shredded_at = clock_timestamp()"_s);
+    static const QString consumeAndKeep =
+        consume.arg(u"reveal_mark = ?, expires_at = clock_timestamp() + interval '1 minute'"_s);
 
-    return tx.execute(consumeOnce, {userId, id}) == 1;
-}
-
-bool wraps::consumeByCall(Transaction &tx, const QUuid &id, const QUuid &userId,
-                          const QByteArray &mark)
-{
-    static const QString consumeAndKeep = uR"(
-        UPDATE secret_wraps
-        SET consumed_at = clock_timestamp(), consumed_by_user = ?, reveal_mark = ?,
-            expires_at = clock_timestamp() + interval '1 minute'
-        WHERE id = ? AND consumed_at IS NULL AND shredded_at IS NULL AND superseded_at IS NULL
-          AND expires_at > clock_timestamp())"_s;
-
-    return tx.execute(consumeAndKeep, {userId, mark, id}) == 1;
+    QSet<QUuid> consumed;
+    if (ids.isEmpty())
+        return consumed;
+    const auto rows = mark.isEmpty() ? tx.query(consumeAndShred, {userId, arrayOf(ids)})
+                                     : tx.query(consumeAndKeep, {mark, userId, arrayOf(ids)});
+    for (const Row &row : rows)
+        consumed.insert(row.uuid("id"_L1));
+    return consumed;
 }
 
 void wraps::extendExpiry(Transaction &tx, const QUuid &requestId, qint64 atLeastSeconds)

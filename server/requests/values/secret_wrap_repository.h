@@ -10,6 +10,7 @@
 #include <vector>
 
 #include <QJsonObject>
+#include <QSet>
 #include <QString>
 #include <QUuid>
 
@@ -58,6 +59,12 @@ std::vector<Row> insertWith(Transaction &tx, std::span<const domain::SecretWrap>
 /// Lists wraps in order of creation, without superseded ones. Leaves out the ciphertext.
 [[nodiscard]] std::vector<domain::SecretWrap> listByRequest(Transaction &tx,
                                                             const QUuid &requestId);
+/// Locks the wraps of these requests, and returns up to `limit` of them like `listByRequest`, but
+/// with their wrapped data keys.
+[[nodiscard]] std::vector<domain::SecretWrap>
+lockOfRequests(Transaction &tx, const QList<QUuid> &requestIds, int limit);
+/// Returns the wraps with their ciphertext, in the order of `ids`.
+[[nodiscard]] std::vector<domain::SecretWrap> findMany(Transaction &tx, const QList<QUuid> &ids);
 /// Lists the wraps of these requests that have a value check result. Only their IDs, key name and
 /// result are filled in.
 [[nodiscard]] std::vector<domain::SecretWrap> listCheckResults(Transaction &tx,
@@ -72,14 +79,15 @@ std::vector<Row> insertWith(Transaction &tx, std::span<const domain::SecretWrap>
 void supersede(Transaction &tx, const QUuid &requestId, const QStringList &keyNames);
 void markConsumedByAgent(Transaction &tx, const QList<QUuid> &ids, const QUuid &agentId,
                          const QUuid &claimId);
-/// Marks the wrap as consumed and shreds it, so that its value is revealed only once. Returns
-/// false and changes nothing if it is already consumed, shredded, superseded or expired. The
-/// caller must decrypt the value first.
-[[nodiscard]] bool consumeByUser(Transaction &tx, const QUuid &id, const QUuid &userId);
-/// Like `consumeByUser`, but keeps the encrypted value for one minute so that the call with this
-/// mark can be retried.
-[[nodiscard]] bool consumeByCall(Transaction &tx, const QUuid &id, const QUuid &userId,
-                                 const QByteArray &mark);
+/// Marks the wraps as revealed, and returns the IDs of those that it changed. It skips wraps that
+/// are already consumed, shredded, superseded or expired. Without a `mark`, it also shreds them, so
+/// the caller must decrypt the values first. With one, it keeps the encrypted values for one
+/// minute, so that the call with this mark can be retried.
+///
+/// The reveal that starts a timed access changes the request's other wraps. So a request whose
+/// access hasn't started must have only one wrap in `ids`.
+[[nodiscard]] QSet<QUuid> consumeByUser(Transaction &tx, const QList<QUuid> &ids,
+                                        const QUuid &userId, const QByteArray &mark);
 /// Raises expires_at to at least now + `atLeastSeconds` for all wraps of the request that still
 /// have their ciphertext.
 void extendExpiry(Transaction &tx, const QUuid &requestId, qint64 atLeastSeconds);

@@ -5,8 +5,10 @@
 #include "server/platform/transactions/unit_of_work.h"
 #include "server/requests/access_request.h"
 #include "server/requests/values/secret_wrap.h"
+#include "shared/api/reveal_selection.h"
 #include "shared/core/secret_bytes.h"
 
+#include <span>
 #include <vector>
 
 namespace sb::services {
@@ -19,6 +21,14 @@ struct RevealedWrap
     core::SecretBytes value = {};
     /// SHA-256 of the value in lower-case hex. It is computed for this response and never stored.
     QByteArray contentHash = {};
+    std::optional<api::ValueType> type = {};
+};
+
+struct RevealedPage
+{
+    std::vector<RevealedWrap> values = {};
+    /// The selected values that this page doesn't contain.
+    std::vector<api::RevealSelection> remaining = {};
 };
 
 class WrapReveal
@@ -50,21 +60,19 @@ public:
                                                     const QByteArray &key = {},
                                                     bool isSealed = false) const;
 
+    /// Like `reveal`, for many values. Checks all of them, but only reveals as many as fit into a
+    /// page. If any check fails, nothing is consumed.
+    ///
+    /// A retry with the same `key` returns the values that were revealed with it, and no others.
+    [[nodiscard]] core::Result<RevealedPage>
+    revealPage(const domain::CallContext &call, std::span<const api::RevealSelection> selections,
+               const QByteArray &key) const;
+
     /// Returns the error that `reveal` would return, if any, without consuming the value.
     [[nodiscard]] core::Result<void> probe(const domain::CallContext &call, const QUuid &requestId,
                                            const QUuid &wrapId) const;
 
 private:
-    [[nodiscard]] core::Result<domain::AccessRequest>
-    visibleRequest(storage::Transaction &tx, const domain::CallContext &call,
-                   const QUuid &requestId) const;
-    enum class Lock { None, Row };
-    struct Revealable;
-    [[nodiscard]] core::Result<Revealable> revealable(storage::Transaction &tx,
-                                                      const domain::CallContext &call,
-                                                      const QUuid &requestId, const QUuid &wrapId,
-                                                      const QByteArray &mark, Lock lock) const;
-
     const UnitOfWork &m_unitOfWork;
     crypto::Kms &m_kms;
 };

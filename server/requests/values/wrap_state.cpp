@@ -54,15 +54,11 @@ core::Result<FetchKind> checkAgentFetch(const SecretWrap &wrap, const api::Job &
     return fetched();
 }
 
-core::Result<RevealKind> checkMayReveal(const SecretWrap &wrap, const AccessRequest &request,
-                                        const QUuid &userId, const QByteArray &mark)
+core::Result<void> checkIsReadyFor(const AccessRequest &request, const QUuid &userId)
 {
     if (request.type != RequestType::Read)
         return core::failure(core::ErrorCode::NotFound,
                              u"Only read requests have values to reveal."_s);
-    if (wrap.requestId != request.id || wrap.supersededAt)
-        return core::failure(core::ErrorCode::NotFound,
-                             u"This request has no value with this ID."_s);
     if (request.requesterId != userId)
         return core::failure(core::ErrorCode::Forbidden,
                              u"Only the requester can reveal a request's values."_s);
@@ -70,6 +66,17 @@ core::Result<RevealKind> checkMayReveal(const SecretWrap &wrap, const AccessRequ
         return core::failure(core::ErrorCode::NotReady,
                              u"The values are not available yet. You can reveal them once the "
                              u"request has been executed."_s);
+    return {};
+}
+
+core::Result<RevealKind> checkMayReveal(const SecretWrap &wrap, const AccessRequest &request,
+                                        const QUuid &userId, const QByteArray &mark)
+{
+    if (request.type == RequestType::Read && (wrap.requestId != request.id || wrap.supersededAt))
+        return core::failure(core::ErrorCode::NotFound,
+                             u"This request has no value with this ID."_s);
+    if (const auto ready = checkIsReadyFor(request, userId); !ready)
+        return core::failure(ready);
     const bool isGone =
         request.status != RequestStatus::Executed || wrap.expired || wrap.shreddedAt;
     if (wrap.consumedAt) {

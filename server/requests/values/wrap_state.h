@@ -36,6 +36,9 @@ enum class RevealKind {
     Again,
 };
 
+/// The part of `checkMayReveal` that doesn't depend on a value.
+core::Result<void> checkIsReadyFor(const AccessRequest &request, const QUuid &userId);
+
 /// Checks that the user may reveal the value of a read. `mark` is the digest of the call, or empty
 /// if it cannot be repeated. Fails with:
 /// - 404 not_found: the wrap belongs to another request or to a patch, or was replaced by a later

@@ -50,6 +50,13 @@ struct Run
     QByteArray error = {};
 };
 
+QByteArray revealedPage()
+{
+    return uR"({"values":[{"wrap_id":"%1","request_id":"%1","key_name":"K","value":"dg=="}],"remaining":[]})"_s
+        .arg(requestId)
+        .toUtf8();
+}
+
 } // namespace
 
 class TestSbctlTrouble : public QObject
@@ -189,8 +196,8 @@ private Q_SLOTS:
             else if (asked.target == path)
                 body = R"({"id":")" + id + R"(","type":"read","status":"executed",)" +
                        R"("warnings":["read_before_change"]})";
-            else if (asked.target.endsWith("/consume"))
-                body = R"({"wrap_id":")" + id + R"(","key_name":"K","value":"dg=="})";
+            else if (asked.target.endsWith("/reveals"))
+                body = revealedPage();
             else if (asked.target.startsWith(path))
                 body = R"([{"id":")" + id +
                        R"(","key_name":"K","consumed":false,"expires_at":"2097-01-10T00:00:00Z"}])";
@@ -231,8 +238,7 @@ private Q_SLOTS:
                         R"([{"id":")" + requestId.toLatin1() +
                         R"(","key_name":"K","consumed":false,"expires_at":"2097-01-10T00:00:00Z"}])"};
             if (isSilent || ++reveals > 4)
-                return ScriptedResponse{.body = R"({"wrap_id":")" + requestId.toLatin1() +
-                                                R"(","key_name":"K","value":"dg=="})",
+                return ScriptedResponse{.body = revealedPage(),
                                         .delay = std::chrono::seconds(isSilent ? 3 : 0)};
             return ScriptedResponse{.cut = true};
         });

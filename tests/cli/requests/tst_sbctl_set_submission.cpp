@@ -154,6 +154,11 @@ private Q_SLOTS:
             m_site->parameters.put(u"/shop/"_s + name, "old");
         for (int at = 1; at <= 50; ++at)
             m_site->parameters.put(u"/many/P%1"_s.arg(at), "old");
+        QJsonObject fiftyKeys;
+        for (int at = 1; at <= 50; ++at)
+            fiftyKeys.insert(u"K%1"_s.arg(at), u"v%1"_s.arg(at));
+        QVERIFY(QFile::copy(m_site->fileWith(QJsonDocument(fiftyKeys).toJson()),
+                            m_site->files.filePath(u"fifty.json"_s)));
         m_site->start();
         m_relay = std::make_unique<ScriptedHttpServer>(
             [this, server = QUrl(m_site->sbctl.server)](const ScriptedRequest &request) {
@@ -204,12 +209,44 @@ private Q_SLOTS:
         VERIFY_MATCH(m_site->run(u"request cancel "_s + newestSet()), u"^0 "_s);
     }
 
-    void copyOfFiftyOnlyNeedsACallPerSecretToRevealIt()
+    void fiftyValuesAreRevealedWithOneCall_data()
+    {
+        QTest::addColumn<QString>("line");
+        QTest::addColumn<QString>("output");
+        QTest::addColumn<int>("listings");
+        QString keys;
+        for (int at = 1; at <= 50; ++at)
+            keys += u" --key K%1"_s.arg(at);
+        QTest::newRow("run") << u"run --secret files:fifty --reason x%1 -- printenv K50"_s.arg(keys)
+                             << u"v50"_s << 0;
+        QTest::newRow("read") << u"read files:fifty --reason x"_s + keys << u"K50=v50"_s << 0;
+        QTest::newRow("read all") << u"read files:fifty --reason x"_s << u"K50=v50"_s << 1;
+        QTest::newRow("run a set")
+            << u"run --secret /many/ --all --reason x -- printenv P50"_s << u"(old|new)"_s << 0;
+    }
+
+    void fiftyValuesAreRevealedWithOneCall()
+    {
+        QFETCH(QString, line);
+        QFETCH(QString, output);
+        QFETCH(int, listings);
+        VERIFY_MATCH(m_site->run(line), u"(?s)^0 .*"_s + output + u'\n');
+        QStringList calls = takeTargets({"set_id="});
+        // The number of polls depends on the agent's speed.
+        static const QRegularExpression poll(u"/requests/[-0-9a-f]{36}$"_s);
+        calls.removeIf([](const QString &call) { return call.contains(poll); });
+        QVERIFY2(calls.size() <= 8 && calls.filter(u"/reveals"_s).size() == 1 &&
+                     calls.filter(u"/wraps"_s).size() == listings,
+                 qPrintable(calls.join(u'\n')));
+        qInfo("%s", qPrintable(calls.join(u' ')));
+    }
+
+    void copyOfFiftyNeedsNoCallPerSecret()
     {
         VERIFY_MATCH(m_site->run(u"copy /many/ params:/copies/ --all --reason x"_s), u"^0 "_s);
         // The number of polls depends on the agent's speed.
-        const QStringList calls = takeTargets({"/wraps", "set_id="});
-        QVERIFY2(calls.size() <= 24, qPrintable(calls.join(u'\n')));
+        const QStringList calls = takeTargets({"set_id="});
+        QVERIFY2(calls.size() <= 25, qPrintable(calls.join(u'\n')));
         // The agent says the same about every parameter that it creates.
         const QString result = m_site->run(u"request watch "_s + newestSet());
         VERIFY_MATCH(result, u"(?s)^0 .*Needs attention: every secret"_s);

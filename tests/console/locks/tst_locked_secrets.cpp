@@ -592,13 +592,13 @@ private Q_SLOTS:
         const QString id = fixture().readOf(newRef());
         QJsonObject response =
             fixture().broker.post(wrapOf(id, "USER") + u"?sealed=true"_s, u"dora"_s, {}).object();
+        response.insert(u"key_name"_s, u"PASSWORD"_s);
         if (isPlain) {
-            response.insert(u"key_name"_s, u"PASSWORD"_s);
             response.insert(u"value"_s, QString::fromLatin1("chosen by the server"_ba.toBase64()));
             fixture().falsify(id, noOrder + ", effective_ref = 'dev/db'");
         }
-        fixture().proxy.spoil("POST " + wrapOf(id, "PASSWORD").toUtf8(),
-                              {.body = QJsonDocument(response).toJson()});
+        const QJsonObject page{{u"values"_s, QJsonArray{response}}, {u"remaining"_s, QJsonArray()}};
+        fixture().proxy.spoil("POST /api/v1/reveals", {.body = QJsonDocument(page).toJson()});
         auto *dialog = openBy<RevealDialog>(id, u"reveal"_s);
         test::clickOn(dialog, u"reveal-PASSWORD"_s);
         SB_TRY_CONTAINS(dialog->problem(), u"not sealed for this order and key"_s);

@@ -376,7 +376,7 @@ private Q_SLOTS:
         QVERIFY(!ConsoleFixture::child<QPushButton>(page, u"reveal"_s)->isVisible());
     }
 
-    void allValuesAreRevealedOneAfterTheOther()
+    void allValuesAreRevealedWithOneCall()
     {
         ConsoleFixture fixture;
         RevealDialog *dialog =
@@ -387,6 +387,9 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor(
             [&] { return valueIn(dialog) == "a" && valueIn(dialog, u"B"_s) == "b"; }));
         QVERIFY(!all->isVisible());
+        QCOMPARE(fixture.broker.value("SELECT count(DISTINCT call_uuid) FROM audit_events WHERE "
+                                      "action = 'wrap.retrieve'"),
+                 u"1"_s);
     }
 
     void escapeHidesValueButKeepsDialogOpenUntilCopied()
@@ -418,7 +421,7 @@ private Q_SLOTS:
                            .keyName = u"A"_s,
                            .consumed = true,
                            .expiresAt = console::currentTime().plusSeconds(600)};
-        console::RevealedValue value(fixture.session(), QUuid::createUuid(), wrap, nullptr);
+        console::RevealedValue value(fixture.session(), wrap, nullptr);
         wrap.consumed = false;
         value.update(wrap);
         QVERIFY(!value.isAvailable());

@@ -30,6 +30,7 @@ using test::ScriptedResponse;
 namespace {
 
 const QByteArray submits = "POST /api/v1/requests";
+const QByteArray reveals = "POST /api/v1/reveals";
 
 console::SubmitRequestDialog *openSubmit(Fixture &fixture)
 {
@@ -324,14 +325,8 @@ private Q_SLOTS:
         Fixture fixture;
         fixture.signIn(u"developer"_s);
         console::RevealDialog *dialog = openReveal(fixture, {{u"A"_s, "a"}, {u"B"_s, "b"}});
-        const QByteArray consume = "/consume";
-        const auto asked = [&] {
-            int found = 0;
-            for (const test::ScriptedRequest &each : fixture.proxy.requests(submits))
-                found += each.target.endsWith(consume) ? 1 : 0;
-            return found;
-        };
-        fixture.proxy.spoil(submits, {.cut = true});
+        const auto asked = [&] { return static_cast<int>(fixture.proxy.requests(reveals).size()); };
+        fixture.proxy.spoil(reveals, {.cut = true});
         revealKey(dialog, u"A"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return asked() > 0; }));
         fixture.proxy.spoilNothing();
@@ -342,22 +337,27 @@ private Q_SLOTS:
         QCOMPARE(asked(), before + 1);
     }
 
-    void escapeCancelsRevealAllAfterCurrentValue()
+    void escapeCancelsRevealAllAfterCurrentPage()
     {
         Fixture fixture;
         fixture.signIn(u"developer"_s);
-        console::RevealDialog *dialog =
-            openReveal(fixture, {{u"A"_s, "a"}, {u"B"_s, "b"}, {u"C"_s, "c"}});
+        // Two of these fit into a page.
+        const QByteArray large(1024 * 1024, '\xff');
+        console::RevealDialog *dialog = openReveal(
+            fixture, {{u"A"_s, large}, {u"B"_s, large}, {u"C"_s, large}, {u"D"_s, large}});
         auto *all = ConsoleFixture::child<QPushButton>(dialog, u"revealAll"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return all->isVisible(); }));
-        fixture.proxy.delay(submits, 500ms);
+        fixture.proxy.delay(reveals, 500ms);
         ConsoleFixture::click(all);
         dialog->reject();
         QVERIFY(dialog->isVisible());
-        QVERIFY(waitForValue(dialog, u"A"_s, "a"));
+        QVERIFY(waitForValue(dialog, u"B"_s, large));
         // Offered again, because no other value is on its way.
         QVERIFY(all->isVisible());
-        QVERIFY(valueIn(dialog, u"B"_s).isEmpty());
+        QVERIFY(valueIn(dialog, u"C"_s).isEmpty());
+        ConsoleFixture::click(all);
+        QVERIFY(waitForValue(dialog, u"D"_s, large));
+        QCOMPARE(fixture.proxy.requests(reveals).size(), 2U);
     }
 
     void lostPasswordChangeResponseSuggestsTryingNewPassword()
@@ -458,9 +458,9 @@ private Q_SLOTS:
         Fixture fixture;
         fixture.signIn(u"developer"_s);
         const QPointer<console::RevealDialog> dialog = openReveal(fixture, {{u"A"_s, "a"}});
-        fixture.proxy.delay(submits, 1s);
+        fixture.proxy.delay(reveals, 1s);
         revealKey(dialog, u"A"_s);
-        QVERIFY(ConsoleFixture::waitFor([&] { return !fixture.proxy.requests(submits).empty(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return !fixture.proxy.requests(reveals).empty(); }));
         fixture.session().lock();
         QVERIFY(ConsoleFixture::waitFor([&] { return !dialog->problem().isEmpty(); }));
         QVERIFY2(dialog->problem().contains(u"locked"_s), qPrintable(dialog->problem()));
@@ -477,15 +477,15 @@ private Q_SLOTS:
         };
         revealKey(dialog, u"A"_s);
         QVERIFY(waitForValue(dialog, u"A"_s, "a"));
-        fixture.proxy.delay(submits, 1s);
+        fixture.proxy.delay(reveals, 1s);
         copy(u"B"_s);
         copy(u"A"_s);
         QVERIFY(waitForValue(dialog, u"B"_s, "b"));
         QVERIFY(QGuiApplication::clipboard()->text() != u"b"_s);
-        const auto before = fixture.proxy.requests(submits).size();
+        const auto before = fixture.proxy.requests(reveals).size();
         copy(u"C"_s);
         QVERIFY(ConsoleFixture::waitFor(
-            [&] { return fixture.proxy.requests(submits).size() > before; }));
+            [&] { return fixture.proxy.requests(reveals).size() > before; }));
         fixture.session().lock();
         const auto *last = ConsoleFixture::child<console::RevealedValue>(dialog, u"secret-C"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return !last->isLoading(); }));

@@ -26,7 +26,7 @@ OUTAGE = Fault(503, headers={"Retry-After": "60"})
 
 # `number` counts the calls with this name, from 1.
 Call = collections.namedtuple("Call", "name number")
-CONSUME = "POST /requests/ID/wraps/ID/consume"
+REVEAL = "POST /reveals"
 COMPLETE_READ = "POST /agents/ID/jobs/ID/complete with values"
 FOREIGN = "A proxy or another service responded"
 VALUES = {"A": "one", "B": "two", "C": "three"}
@@ -43,6 +43,19 @@ class Relay(http.server.BaseHTTPRequestHandler):
         finally:
             connection.close()
 
+    def reveal_one(self, body):
+        """Cuts a reveal of one request's keys down to pages of one value, as if the values were large."""
+        [selection] = json.loads(body)["requests"]
+        first, *rest = selection.get("keys", [None])
+        if not rest:
+            return self.forward(body)
+        body = json.dumps({"requests": [selection | {"keys": [first]}]}).encode()
+        self.headers.replace_header("Content-Length", str(len(body)))
+        status, headers, content = self.forward(body)
+        if status == 200:
+            content = json.dumps(json.loads(content) | {"remaining": [selection | {"keys": rest}]}).encode()
+        return status, headers, content
+
     def relay(self):
         body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
         name = f"{self.command} {re.sub('[0-9a-f-]{36}', 'ID', self.path.removeprefix('/api/v1').split('?')[0])}"
@@ -50,7 +63,7 @@ class Relay(http.server.BaseHTTPRequestHandler):
             name = COMPLETE_READ
         fault = self.server.fault_of(name)
         if not fault or fault.arrives:
-            status, headers, content = self.forward(body)
+            status, headers, content = self.reveal_one(body) if name == REVEAL else self.forward(body)
             if status == 201 and name in ("POST /requests", "POST /requests/read"):
                 self.server.on_request(json.loads(content)["id"])
         if fault and callable(fault.body):

@@ -7,7 +7,7 @@ import time
 import unittest
 from pathlib import Path
 
-from gateway import BLOCKED, COMPLETE_READ, CONSUME, FOREIGN, JSON, LINES, LOST, NOTICE, OUTAGE, PAGE, Call, Fault, GatewayTest
+from gateway import BLOCKED, COMPLETE_READ, FOREIGN, JSON, LINES, LOST, NOTICE, OUTAGE, PAGE, REVEAL, Call, Fault, GatewayTest
 
 
 class ForeignResponses(GatewayTest):
@@ -98,7 +98,7 @@ class ForeignResponses(GatewayTest):
     def test_revealed_values_are_kept_if_output_file_cannot_be_written(self):
         for more in ("", "--key A"):
             request = self.ready_read()
-            self.gateway.spoil(lambda call: call == Call(CONSUME, 1) and os.mkdir(self.file))
+            self.gateway.spoil(lambda call: call == Call(REVEAL, 1) and os.mkdir(self.file))
             self.check(self.attempt(f"reveal {request} {more} --out {self.file}"), 1, "contains secrets")
             os.rmdir(self.file)
             self.check(self.attempt(f"reveal {request} --out {self.folder}/another"), 0)
@@ -112,7 +112,7 @@ class ForeignResponses(GatewayTest):
         self.assertEqual((elsewhere.read_text(encoding="utf-8"), list(Path(self.folder).rglob("*.part*"))), (LINES, []))
 
     def fail_second_value(self, request):
-        self.gateway.spoil_one(Call(CONSUME, 2), BLOCKED)
+        self.gateway.spoil_one(Call(REVEAL, 2), BLOCKED)
         run = self.attempt(f"reveal {request} -o env --out {self.file}")
         self.gateway.spoil()
         return run
@@ -126,7 +126,7 @@ class ForeignResponses(GatewayTest):
         self.check(self.attempt(f"reveal {request} --out {self.file} --yes"), 0, "already revealed: B.")
         self.assertEqual(Path(self.file).read_bytes(), b"A=one\nC=three\n")
         request = self.ready_read()
-        self.gateway.spoil_one(Call(CONSUME, 2), BLOCKED)
+        self.gateway.spoil_one(Call(REVEAL, 2), BLOCKED)
         first, second = self.attempt(f"reveal {request}"), self.attempt(f"reveal {request} --yes")
         self.check(first, 7, "not received: B, C.")
         self.check(second, 0, "already revealed: A.")

@@ -69,7 +69,7 @@ class Sweep(GatewayTest):
 
         def judge(run, way, call):
             self.assertEqual(file.read_text(encoding="utf-8"), LINES if run.returncode == 0 else OLD)
-            if not self.has_worked(run, way, requests) and call.name.endswith("/consume"):
+            if not self.has_worked(run, way, requests) and call.name.endswith("/reveals"):
                 again = self.attempt(f"reveal {self.requests[0] if requests else run.args[2]} --out {file}")
                 self.assertEqual((again.returncode, file.read_text(encoding="utf-8")), (0, LINES) if way == "blocked" else (6, OLD), again)
         self.sweep(prepare, judge)

@@ -44,23 +44,31 @@ class BehindHaproxy(programs.ProgramTest):
         return self.sbctl_json("admin", "request", kind, "file", "db", "--reason", "test", *more)["id"]
 
     def reveals(self, status):
-        return len(re.findall(rf"/-?\d+ {status} .*/consume ", self.log.read_text(encoding="utf-8")))
+        return len(re.findall(rf"/-?\d+ {status} .*/reveals ", self.log.read_text(encoding="utf-8")))
 
     def test_reveal_survives_server_restart(self):
         request, file = self.request("read"), Path(self.folder, ".env")
         self.sbctl("approver", "request", "approve", request)
         self.sbctl("admin", "request", "watch", request)
         with subprocess.Popen(["psql", "-XqAt", self.database_url], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as database:
-            # The lock holds the reveal up halfway, however fast it is.
+            # The lock holds the reveal up, however fast it is.
             print("BEGIN; SELECT key_name FROM secret_wraps WHERE key_name = 'K050' FOR UPDATE;", file=database.stdin, flush=True)
             self.assertEqual(database.stdout.readline(), "K050\n")
             reveal = start([f"{BIN}/sbctl", "reveal", request, "--out", file], self.home_of("admin", SB_SERVER=self.url))
             self.addCleanup(kill, reveal)
-            wait_for(lambda: self.reveals(200) >= 10, "values arrive")
+            waiting = "FROM pg_locks WHERE pg_backend_pid() = ANY (pg_blocking_pids(pid)) AND NOT granted"
+
+            def ask(query):
+                print(query, file=database.stdin, flush=True)
+                return database.stdout.readline().strip()
+            wait_for(lambda: ask(f"SELECT count(*) {waiting};") == "1", "the reveal waits")
             reveal.send_signal(signal.SIGSTOP)
+            self.assertEqual(ask(f"SELECT pg_terminate_backend(pid) {waiting};"), "t")
+            wait_for(lambda: self.reveals("5.."), "the first attempt fails")
+        failed = self.reveals(503)
         self.server.stop()
         reveal.send_signal(signal.SIGCONT)
-        wait_for(lambda: self.reveals(503), "HAProxy refuses a reveal")
+        wait_for(lambda: self.reveals(503) > failed, "HAProxy refuses a reveal")
         self.server.dev(self.home_of("operator", **self.server_settings))
         self.assertEqual(reveal.wait(DEADLINE_SECONDS), 0)
         self.assertEqual(dict(line.split("=") for line in file.read_text(encoding="utf-8").splitlines()), self.values)

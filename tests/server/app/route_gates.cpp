@@ -140,6 +140,7 @@ const std::map<QByteArray, QString> &gates()
         {"GET /api/v1/requests/{id}/wraps", u"bearer"_s},
         {"GET /api/v1/requests/{id}/wraps/{wrap_id}", u"bearer"_s},
         {"POST /api/v1/requests/{id}/wraps/{wrap_id}/consume", u"bearer"_s},
+        {"POST /api/v1/reveals", u"bearer"_s},
         {"GET /api/v1/overview", u"bearer"_s},
         {"POST /api/v1/workflows", u"workflow.edit"_s},
         {"GET /api/v1/workflows", u"bearer"_s},

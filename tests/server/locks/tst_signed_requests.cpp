@@ -589,6 +589,10 @@ private Q_SLOTS:
             requestIn(job), wrap.object()[u"wrap_id"].toString());
         QCOMPARE(broker.get(path, carl).error(), u"signature_required"_s);
         QCOMPARE(broker.post(path + u"/consume"_s, carl).error(), u"signature_required"_s);
+        const QByteArray selected =
+            R"({"requests":[{"id":")" + path.section(u'/', 4, 4).toLatin1() + R"("}]})";
+        QCOMPARE(broker.post(u"/api/v1/reveals"_s, carl, selected).error(),
+                 u"signature_required"_s);
         QVERIFY(broker.post(path + u"/consume?sealed=true"_s, carl).object()[u"value"] == sealed);
     }
 

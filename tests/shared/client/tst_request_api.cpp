@@ -88,6 +88,7 @@ private Q_SLOTS:
     void refusedVoteIsNotResent();
     void revealIsRetriedWithSameIdempotencyKeyIfResponseIsLost();
     void revealIsNotRetriedIfServerRejectsIt();
+    void revealRejectsPageWithOtherKeys();
 };
 
 void TestRequestApi::readsMaximumSizePage()
@@ -205,6 +206,49 @@ void TestRequestApi::refusedVoteIsNotResent()
     QCOMPARE(fixture.server.requests().size(), std::size_t(1));
 }
 
+namespace {
+
+const QString readId = u"7d444840-9dc0-11d1-b245-5ffdce74fad2"_s;
+
+/// In `remaining`, %1 stands for the request's ID.
+QByteArray pageOf(const QStringList &keys, const char *remaining)
+{
+    QStringList values;
+    for (const QString &key : keys)
+        values.append(
+            uR"({"wrap_id":"%1","request_id":"%1","value":"YQ==","type":"number","key_name":")"_s +
+            key + uR"("})"_s);
+    return QString(uR"({"values":[)"_s + values.join(u',') + uR"(],"remaining":)"_s +
+                   QString::fromUtf8(remaining) + u'}')
+        .replace(u"%1"_s, readId)
+        .toUtf8();
+}
+
+client::ApiResult<client::RevealedPage> revealAAndB(Fixture &fixture)
+{
+    return client::await<client::RevealedPage>([&](QObject *context, auto callback) {
+        fixture.broker.reveal({{.requestId = QUuid(readId), .keys = {u"A"_s, u"B"_s}}},
+                              client::makeIdempotencyKey(), context, callback);
+    });
+}
+
+} // namespace
+
+void TestRequestApi::revealRejectsPageWithOtherKeys()
+{
+    for (const QByteArray &page :
+         {pageOf({u"A"_s}, "[]"), pageOf({u"A"_s, u"C"_s}, "[]"), pageOf({u"A"_s, u"A"_s}, "[]"),
+          pageOf({u"A"_s, u"B"_s}, R"([{"id":"%1"}])"),
+          pageOf({u"A"_s, u"B"_s},
+                 R"([{"id":"11111111-9dc0-11d1-b245-5ffdce74fad2","keys":["A"]}])"),
+          pageOf({}, R"([{"id":"%1","keys":["A","B"]}])")}) {
+        Fixture fixture([&](const ScriptedRequest &) { return ScriptedResponse{.body = page}; });
+        const auto revealed = revealAAndB(fixture);
+        QVERIFY2(!revealed && revealed.error().kind == client::ApiError::Kind::Malformed,
+                 page.constData());
+    }
+}
+
 void TestRequestApi::revealIsRetriedWithSameIdempotencyKeyIfResponseIsLost()
 {
     int calls = 0;
@@ -214,15 +258,13 @@ void TestRequestApi::revealIsRetriedWithSameIdempotencyKeyIfResponseIsLost()
             return ScriptedResponse{.cut = true};
         if (calls == 2)
             return ScriptedResponse{.status = 502, .body = "Bad gateway"};
-        return ScriptedResponse{
-            .body = R"({"wrap_id":"7d444840-9dc0-11d1-b245-5ffdce74fad2","value":"YQ=="})"};
+        return ScriptedResponse{.body = pageOf({u"A"_s}, R"([{"id":"%1","keys":["B"]}])")};
     });
-    const auto revealed =
-        client::await<client::RevealedValue>([&](QObject *context, auto callback) {
-            fixture.broker.reveal(QUuid::createUuid(), QUuid::createUuid(), context, callback);
-        });
+    const auto revealed = revealAAndB(fixture);
     QVERIFY2(revealed, qPrintable(revealed ? QString() : revealed.error().toText()));
-    QVERIFY(revealed->value.view() == "a");
+    QVERIFY(revealed->values.at(0).value.view() == "a");
+    QVERIFY(revealed->values.at(0).type == api::ValueType::Number);
+    QCOMPARE(revealed->remaining.at(0).keys, QStringList{u"B"_s});
     const auto sent = fixture.server.requests();
     QCOMPARE(sent.size(), std::size_t(3));
     QVERIFY(!sent.at(0).header("idempotency-key").isEmpty());
@@ -236,10 +278,7 @@ void TestRequestApi::revealIsNotRetriedIfServerRejectsIt()
         return ScriptedResponse{.status = 410,
                                 .body = R"({"error":"wrap_consumed","message":"revealed"})"};
     });
-    const auto revealed =
-        client::await<client::RevealedValue>([&](QObject *context, auto callback) {
-            fixture.broker.reveal(QUuid::createUuid(), QUuid::createUuid(), context, callback);
-        });
+    const auto revealed = revealAAndB(fixture);
     QCOMPARE(revealed.error().error.code, core::ErrorCode::WrapConsumed);
     QCOMPARE(fixture.server.requests().size(), std::size_t(1));
 }

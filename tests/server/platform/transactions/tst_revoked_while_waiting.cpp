@@ -270,18 +270,25 @@ void TestRevokedWhileWaiting::addRequests()
     const QJsonObject read{{u"target_provider_type"_s, u"file"_s},
                            {u"target_secret_ref"_s, u"app/db"_s},
                            {u"justification"_s, u"because"_s},
-                           {u"target_keys"_s, QJsonArray{u"K"_s}}};
+                           {u"target_keys"_s, QJsonArray{u"K"_s, u"L"_s}}};
     const QString own = made(u"/api/v1/requests/read"_s, read);
     m_fixture->approve(own);
     const auto agent = m_fixture->mintAgent();
     const Reply job = m_fixture->asAgent(agent, "POST", u"/jobs/claim"_s);
-    const Reply stored = m_fixture->asAgent(
-        agent, "POST", u"/wraps"_s,
-        jsonOf({{u"request_id"_s, own}, {u"value"_s, u"c2VjcmV0"_s}, {u"key_name"_s, u"K"_s}}));
+    const auto store = [&](const QString &key) {
+        return m_fixture->asAgent(
+            agent, "POST", u"/wraps"_s,
+            jsonOf({{u"request_id"_s, own}, {u"value"_s, u"c2VjcmV0"_s}, {u"key_name"_s, key}}));
+    };
+    const Reply stored = store(u"K"_s);
+    QCOMPARE(store(u"L"_s).status, 201);
     const QString done = u"/jobs/%1/complete"_s.arg(job.object().value("id"_L1).toString());
     QCOMPARE(m_fixture->asAgent(agent, "POST", done, R"({"status":"succeeded"})").status, 204);
     add("POST", "/api/v1/requests/{id}/wraps/{wrap_id}/consume",
         {own, stored.object().value("wrap_id"_L1).toString()});
+    add("POST", "/api/v1/reveals", {},
+        {{u"requests"_s,
+          QJsonArray{QJsonObject{{u"id"_s, own}, {u"keys"_s, QJsonArray{u"L"_s}}}}}});
     add("POST", "/api/v1/requests");
     add("POST", "/api/v1/requests/read");
     add("POST", "/api/v1/request-sets");

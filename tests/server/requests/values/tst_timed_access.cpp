@@ -97,6 +97,20 @@ private Q_SLOTS:
         QCOMPARE(api::accessLengthText(172'861), u"2 days 1 minute 1 second"_s);
     }
 
+    void oneRevealStartsSeveralAccesses()
+    {
+        const std::vector<api::RevealSelection> both{{.requestId = readyToReveal()},
+                                                     {.requestId = readyToReveal()}};
+        const auto page = m_fixture->reveal.revealPage(m_fixture->as(m_fixture->dora), both, {});
+        QCOMPARE(codeOf(page), u"none"_s);
+        QCOMPARE(page->values.size(), 4U);
+        QCOMPARE(m_fixture->count("running_accesses"), 2);
+        QCOMPARE(m_fixture->count("audit_events e JOIN request_accesses a ON a.request_id = "
+                                  "e.correlation_id WHERE e.action = 'wrap.retrieve' AND "
+                                  "(e.metadata ->> 'access_ends_at')::timestamptz = a.ends_at"),
+                 4);
+    }
+
     void accessPeriodStartsAtFirstReveal()
     {
         const QUuid id = readyToReveal();
