@@ -42,13 +42,18 @@ QUuid findRequest(Session &session, const QString &text)
     return kept.isEmpty() ? QUuid(lookUpRequest(session, text)) : kept.front();
 }
 
+AccessRequest withId(AccessRequest request, const QUuid &id)
+{
+    request.id = id;
+    request.source[u"id"] = core::toText(id);
+    return request;
+}
+
 client::ApiResult<AccessRequest> fetchRequest(const Session &session, const QUuid &id)
 {
     auto request = session.tryCall(session.requests().get, id);
-    if (request) {
-        request->id = id;
-        request->source[u"id"] = core::toText(id);
-    }
+    if (request)
+        *request = withId(std::move(*request), id);
     return request;
 }
 

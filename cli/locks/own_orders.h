@@ -27,8 +27,9 @@ template <typename T> T orRefuse(core::Result<T> result)
 /// Like lookUpRequest(), but checks the locally kept orders first, so that the server can't resolve
 /// the short ID of one of them to a different request.
 [[nodiscard]] QUuid findRequest(Session &session, const QString &text);
-/// Fetches a request. The result always has the given `id`, regardless of which ID the server
-/// returns.
+/// Gives a fetched request the ID that we asked for, regardless of which ID the server returned.
+[[nodiscard]] api::AccessRequest withId(api::AccessRequest request, const QUuid &id);
+/// Fetches a request. See withId().
 [[nodiscard]] client::ApiResult<api::AccessRequest> fetchRequest(const Session &session,
                                                                  const QUuid &id);
 

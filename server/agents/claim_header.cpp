@@ -1,17 +1,10 @@
 #include "server/agents/claim_header.h"
 
-#include "server/platform/rest/prefer_header.h"
 #include "shared/core/uuid_text.h"
-
-#include <algorithm>
 
 namespace sb::handlers {
 
 using namespace Qt::StringLiterals;
-
-namespace {
-constexpr int maxWaitSeconds = 30;
-} // namespace
 
 core::Result<std::optional<QUuid>> claimIdOf(const http::Request &request)
 {
@@ -32,16 +25,6 @@ core::Result<QUuid> requiredClaimIdOf(const http::Request &request)
     if (!*id)
         return core::failure(core::ErrorCode::InvalidHeader, u"is required"_s, u"X-Claim-Id"_s);
     return **id;
-}
-
-std::chrono::seconds waitPreferenceOf(const http::Request &request)
-{
-    const auto wait = preferenceOf(request, "wait");
-    bool isNumber = false;
-    const int seconds = wait ? wait->toInt(&isNumber) : 0;
-    if (isNumber && seconds >= 0)
-        return std::chrono::seconds(std::min(seconds, maxWaitSeconds));
-    return std::chrono::seconds(0);
 }
 
 } // namespace sb::handlers

@@ -75,7 +75,8 @@ void addRequestRoutes(handlers::Routes &routes, const ServiceSet &set)
     addSignedSubmitRoutes(routes, set.signedSubmission, pagesUrl);
     addSetRoutes(routes, set.setSubmission, pagesUrl);
     addLockRoutes(routes, set.unitOfWork);
-    addRequestQueryRoutes(routes, set.requestQuery, set.explainer, set.timeline, pagesUrl);
+    addRequestQueryRoutes(routes, set.requestQuery, set.explainer, set.timeline, set.requestWatch,
+                          pagesUrl);
     addDecisionRoutes(routes, set.decision, set.requestQuery, pagesUrl);
     addTimedAccessRoutes(routes, set.timedAccess, set.requestQuery, pagesUrl);
     addDatabaseUserRoutes(routes, set.unitOfWork, set.requestQuery, pagesUrl);

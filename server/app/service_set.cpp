@@ -96,6 +96,13 @@ services::ConcurrencyLimit listenerLimit(const config::ServerConfig &config)
     return {std::max(1, config.maxConnections * 3 / 4), config.listenersPerUser};
 }
 
+/// Calls that wait for requests share the event streams' connections, but can't take all of them.
+services::ConcurrencyLimit watcherLimit(const config::ServerConfig &config)
+{
+    constexpr int perUser = 50;
+    return {config.maxConnections * 2 / 3, perUser};
+}
+
 services::AccountRules accountRulesFrom(const config::ServerConfig &config)
 {
     return {.createsUsers = config.providerLogin.createsUsers,
@@ -170,7 +177,7 @@ ServiceSet::ServiceSet(const Foundation &base, services::FingerprintKey fingerpr
       gitopsPolling(unitOfWork, kms, argocd, pollLimitsFrom(config.gitops)),
       jobQueue(unitOfWork, jobLimitsFrom(config), config.gitops.enabled ? &gitopsFanOut : nullptr),
       readiness(base.database, base.migrator, kms, config.kms.checkInterval),
-      listeners(listenerLimit(config)),
+      listeners(listenerLimit(config)), requestWatch(unitOfWork, watcherLimit(config), listeners),
       idempotentCalls(base.database, fingerprints, base.auditLog, &base.observer),
       dryRun(base.database, base.auditLog),
       admission(authentication, scimTokens,

@@ -81,6 +81,7 @@
 #include "server/requests/query/request_explanation.h"
 #include "server/requests/query/request_query.h"
 #include "server/requests/query/request_timeline.h"
+#include "server/requests/query/request_watch.h"
 #include "server/requests/request_expiry.h"
 #include "server/requests/submit/merged_requests.h"
 #include "server/requests/submit/request_submission.h"
@@ -251,6 +252,7 @@ struct ServiceSet
     services::ListenerParts listenerParts{
         .unitOfWork = unitOfWork, .authentication = authentication, .feed = eventFeed};
     services::ConcurrencyLimit listeners;
+    services::RequestWatch requestWatch;
 
     services::IdempotentCalls idempotentCalls;
     services::DryRun dryRun;

@@ -14,6 +14,7 @@ class RequestQuery;
 class RequestSubmission;
 class RequestTimeline;
 class RequestUndo;
+class RequestWatch;
 class SetSubmission;
 class SignedSubmission;
 class TimedAccess;
@@ -32,7 +33,8 @@ void addSubmitRoutes(Routes &routes, const services::RequestSubmission &submissi
                      const QString &pagesUrl);
 void addRequestQueryRoutes(Routes &routes, const services::RequestQuery &query,
                            const services::RequestExplainer &explainer,
-                           const services::RequestTimeline &timeline, const QString &pagesUrl);
+                           const services::RequestTimeline &timeline, services::RequestWatch &watch,
+                           const QString &pagesUrl);
 void addSignedSubmitRoutes(Routes &routes, const services::SignedSubmission &submission,
                            const QString &pagesUrl);
 void addSetRoutes(Routes &routes, const services::SetSubmission &sets, const QString &pagesUrl);

@@ -30,6 +30,7 @@ sb_add_library(sb_client
         proxy_lookup.cpp
         report_api.cpp
         request_api.cpp
+        request_wait_api.cpp
         role_api.cpp
         rule_api.cpp
         second_factor_api.cpp

@@ -14,13 +14,16 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+bool hasHeader(const ApiCall &call, const QByteArray &name)
+{
+    return std::ranges::contains(call.headers, name, &HttpHeaders::value_type::first);
+}
+
 /// True if the call changes something on the server. A POST without an idempotency key doesn't
 /// count, because it's either a query, such as a preview, or safe to repeat.
 bool isChangingCall(const ApiCall &call)
 {
-    return (call.method != "GET" && call.method != "POST") ||
-           std::ranges::contains(call.headers, "Idempotency-Key"_ba,
-                                 &HttpHeaders::value_type::first);
+    return (call.method != "GET" && call.method != "POST") || hasHeader(call, "Idempotency-Key"_ba);
 }
 
 /// Adds the URL to a “no such path” error, because people often enter the URL of the API or of a
@@ -33,8 +36,10 @@ void addUrlToUnknownPathError(ApiError &error, const QUrl &url)
 }
 
 std::optional<ApiError> errorInResponse(const QByteArray &method, const QString &path,
-                                        const HttpResponse &response)
+                                        bool isConditional, const HttpResponse &response)
 {
+    if (isConditional && response.status == 304)
+        return std::nullopt;
     auto error = errorIn(response, "application/json");
     if (!error && !isExpectedResponse(method, path, response))
         error = foreignError(response);
@@ -58,21 +63,22 @@ void ApiChannel::call(const ApiCall &call, QObject *context, HttpCallback callba
                         .maxResponseSize = contract::maxResponseBytes};
     request.headers.emplace_back("X-Request-Id"_ba, requestId.toLatin1());
     request.headers.emplace_back("Accept"_ba, "application/json"_ba);
-    m_client.send(request, context,
-                  [requestId, url = request.url, method = call.method, path = call.path,
-                   isChange = isChangingCall(call),
-                   callback = std::move(callback)](ApiResult<HttpResponse> response) {
-                      auto error = response ? errorInResponse(method, path, *response)
-                                            : std::optional(response.error());
-                      if (!error)
-                          return callback(std::move(response));
-                      if (error->correlationId.isEmpty())
-                          error->correlationId = requestId;
-                      error->isInDoubt =
-                          isChange && error->refusedCertificate.isEmpty() && mayHaveWorked(*error);
-                      addUrlToUnknownPathError(*error, url);
-                      callback(apiFailure(std::move(*error)));
-                  });
+    m_client.send(
+        request, context,
+        [requestId, url = request.url, method = call.method, path = call.path,
+         isChange = isChangingCall(call), isConditional = hasHeader(call, "If-None-Match"_ba),
+         callback = std::move(callback)](ApiResult<HttpResponse> response) {
+            auto error = response ? errorInResponse(method, path, isConditional, *response)
+                                  : std::optional(response.error());
+            if (!error)
+                return callback(std::move(response));
+            if (error->correlationId.isEmpty())
+                error->correlationId = requestId;
+            error->isInDoubt =
+                isChange && error->refusedCertificate.isEmpty() && mayHaveWorked(*error);
+            addUrlToUnknownPathError(*error, url);
+            callback(apiFailure(std::move(*error)));
+        });
 }
 
 } // namespace sb::client

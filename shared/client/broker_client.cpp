@@ -55,7 +55,7 @@ ApiResult<DocumentResponse> documentResponse(const HttpResponse &response)
     DocumentResponse parsed{.status = response.status,
                             .nextCursor = nextCursorOf(response),
                             .entityTag = response.header("etag").value_or(QByteArray())};
-    if (response.status == 204)
+    if (response.status == 204 || response.status == 304)
         return parsed;
     auto body = JsonDocument::parse(response.text(), maxValuesIn(response));
     if (!body)

@@ -84,6 +84,7 @@ def sets(stage):
     for query in ("may_decide=true", "set_id=" + ids[0], "search=" + ids[0][:8]):
         stage.api(f"GET requests?{query}&with_summary=true", who=scene.approver.headers)
     list_folded()
+    stage.api(f"GET request-states?set_ids={ids[0]}&request_ids={','.join(ids[:3])}", who=scene.approver.headers)
     stage.api(f"POST requests/{ids[1]}/approve", {"seen_comments": []}, scene.approver.headers)
     approve(ids[2:])
     stage.api(f"POST requests/{ids[0]}/cancel", {}, developer)

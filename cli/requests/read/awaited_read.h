@@ -7,6 +7,7 @@
 #include "cli/locks/value_opener.h"
 #include "cli/requests/submit/request_targets.h"
 #include "cli/requests/view/set_view.h"
+#include "cli/requests/watch/request_waiter.h"
 
 #include <chrono>
 #include <deque>
@@ -44,11 +45,10 @@ public:
     /// Prints the state if it changed, prefixed with the ID if `isOneOfSeveral`. Ends the command
     /// if the values will never arrive.
     void printState(bool isOneOfSeveral);
-    /// Fetches the request's current state. Returns the minimum delay before the next poll, which
-    /// is zero unless the server isn't responding.
-    [[nodiscard]] std::chrono::milliseconds refresh();
-    /// Like refresh(), for a member of a set. `set` is the result of polling that set.
-    [[nodiscard]] std::chrono::milliseconds refresh(const client::ApiResult<VisibleSet> &set);
+    /// Returns the request or set that reports this read's state.
+    [[nodiscard]] contract::WaitTarget waitTarget() const;
+    /// Takes the new state, if there is one. Ends the command after an error that won't pass.
+    void refresh(const client::ApiResult<RequestWaiter::Changes> &changes);
 
     /// True if this command submitted the request as a member of a set.
     [[nodiscard]] bool isMember() const { return m_isMember; }
@@ -66,8 +66,6 @@ public:
 
 private:
     void begin(client::ApiResult<api::AccessRequest> made);
-    /// Returns the delay before a retry, or ends the command if a retry can't help.
-    [[nodiscard]] std::chrono::milliseconds noteOutage(const client::ApiError &error);
     void printIfChanged(const QString &state);
     [[nodiscard]] std::vector<api::WrapInfo> wrapsOfKeys() const;
 
@@ -80,6 +78,8 @@ private:
     /// Whether this command created the request.
     bool m_isOwn = false;
     bool m_isMember = false;
+    /// Whether the set no longer lists this member, because it was corrected.
+    bool m_isUnlisted = false;
     bool m_isReachable = true;
     bool m_hadValues = false;
 };

@@ -1,5 +1,4 @@
 // How a command waits for its reads (awaited_read.h).
-#include "cli/locks/own_orders.h"
 #include "cli/requests/read/awaited_read.h"
 #include "cli/requests/view/request_view.h"
 #include "cli/terminal/interruption.h"
@@ -14,7 +13,6 @@
 namespace sb::cli {
 
 using namespace Qt::StringLiterals;
-using namespace std::chrono_literals;
 
 namespace {
 
@@ -24,22 +22,18 @@ void stopIfInterrupted(const QString &consequence)
         stop(u"Interrupted. "_s + consequence, exit_codes::refused);
 }
 
-/// Refreshes all reads, using one call per set. Returns the minimum delay before the next poll.
-std::chrono::milliseconds refreshReads(AwaitedReads &reads)
+/// Returns each request or set once. Those that are ready are included, because they can still be
+/// rejected and their values can expire. They come last, in case there are too many for one call.
+std::vector<contract::WaitTarget> waitTargetsOf(const AwaitedReads &reads)
 {
-    std::chrono::milliseconds outage = 0ms;
-    std::map<QUuid, client::ApiResult<VisibleSet>> sets;
-    for (AwaitedRead &read : reads) {
-        if (!read.isMember()) {
-            outage = std::max(outage, read.refresh());
-            continue;
+    std::vector<contract::WaitTarget> targets;
+    for (const bool isOpen : {true, false}) {
+        for (const AwaitedRead &read : reads) {
+            if (read.isOpen() == isOpen && !std::ranges::contains(targets, read.waitTarget()))
+                targets.push_back(read.waitTarget());
         }
-        const QUuid id = read.current().setId.value();
-        if (!sets.contains(id))
-            sets.emplace(id, fetchSet(read.session(), read.current()));
-        outage = std::max(outage, read.refresh(sets.at(id)));
     }
-    return outage;
+    return targets;
 }
 
 /// Prints one line for each set whose state differs from `printed`.
@@ -63,25 +57,21 @@ void printSetStates(const AwaitedReads &reads, std::map<QUuid, QString> &printed
 
 void waitForAllReads(AwaitedReads &reads, const QDeadlineTimer &end, const QString &consequence)
 {
+    if (reads.empty())
+        return;
     std::map<QUuid, QString> printedSets;
-    std::chrono::milliseconds outage = 0ms;
-    // Poll quickly at first and then back off, because an agent usually responds within moments,
-    // but an approver takes minutes.
-    for (auto interval = 100ms;; interval = std::min(interval * 2, 1000ms)) {
+    for (RequestWaiter waiter(reads.front().session());;) {
         for (AwaitedRead &read : reads)
             read.printState(reads.size() > 1);
         printSetStates(reads, printedSets);
         if (std::ranges::none_of(reads, &AwaitedRead::isOpen))
             return;
-        const QDeadlineTimer next(std::max(interval, outage));
-        while (!next.hasExpired() && !Interruption::hasCome() && !end.hasExpired())
-            (void)client::pauseFor(50ms, {});
+        const auto changes = waiter.next(waitTargetsOf(reads), end);
+        for (AwaitedRead &read : reads)
+            read.refresh(changes);
         stopIfInterrupted(consequence);
-        if (end.hasExpired())
+        if (end.hasExpired() && (!changes || changes->empty()))
             stop(u"Timed out (--timeout). "_s + consequence, exit_codes::refused);
-        // Refresh the ready requests too, because they can still be rejected and their values can
-        // expire.
-        outage = refreshReads(reads);
     }
 }
 
@@ -92,35 +82,27 @@ QString notRespondingText()
     return u"The server is not responding. Still waiting."_s;
 }
 
-std::chrono::milliseconds AwaitedRead::noteOutage(const client::ApiError &error)
+contract::WaitTarget AwaitedRead::waitTarget() const
 {
-    if (!error.isTransient() || !error.refusedCertificate.isEmpty())
-        throw Stop{m_session.reportError(error)};
-    m_isReachable = false;
-    return std::chrono::seconds(std::max(error.error.retryAfterSeconds, 2));
+    if (m_isMember && !m_isUnlisted)
+        return {.id = m_request.setId.value(), .isSet = true};
+    return {.id = m_request.id};
 }
 
-std::chrono::milliseconds AwaitedRead::refresh()
+void AwaitedRead::refresh(const client::ApiResult<RequestWaiter::Changes> &changes)
 {
-    auto now = fetchRequest(m_session, m_request.id);
-    if (!now)
-        return noteOutage(now.error());
-    m_isReachable = true;
-    m_request = std::move(*now);
-    return 0ms;
-}
-
-std::chrono::milliseconds AwaitedRead::refresh(const client::ApiResult<VisibleSet> &set)
-{
-    if (!set)
-        return noteOutage(set.error());
-    const auto own = std::ranges::find(set->members, m_request.id, &api::AccessRequest::id);
-    // A member that was corrected is no longer listed, so fetch it directly.
-    if (own == set->members.end())
-        return refresh();
-    m_isReachable = true;
-    m_request = *own;
-    return 0ms;
+    if (!changes && !isOutage(changes.error()))
+        throw Stop{m_session.reportError(changes.error())};
+    m_isReachable = changes.has_value();
+    if (!changes || !changes->contains(waitTarget()))
+        return;
+    const std::vector<api::AccessRequest> &requests = changes->at(waitTarget());
+    if (const auto own = std::ranges::find(requests, m_request.id, &api::AccessRequest::id);
+        own != requests.end()) {
+        m_request = *own;
+    } else {
+        m_isUnlisted = true;
+    }
 }
 
 void awaitReads(AwaitedReads &reads, std::optional<std::chrono::milliseconds> timeout,

@@ -5,9 +5,9 @@
 #include "cli/requests/view/key_view.h"
 #include "cli/requests/view/request_view.h"
 #include "cli/requests/view/set_view.h"
+#include "cli/requests/watch/request_waiter.h"
 #include "cli/terminal/terminal_text.h"
 #include "cli/terminal/text_width.h"
-#include "shared/client/backoff.h"
 
 #include <algorithm>
 #include <utility>
@@ -93,37 +93,33 @@ QString watchedTitle(const Session &session, const api::AccessRequest &request)
 
 int watchRequest(Session &session, const QUuid &id)
 {
-    crypto::SystemRandom random;
-    client::Backoff backoff(
-        random, {.first = std::chrono::milliseconds(500), .max = std::chrono::seconds(15)});
-    constexpr std::chrono::milliseconds pollInterval(700);
+    // Every member reports the state of its whole set, even after it's corrected, so it's enough to
+    // wait for this one.
+    const contract::WaitTarget target{.id = id};
+    RequestWaiter waiter(session);
     QString lastState;
     for (bool hasResponded = false;;) {
-        // Every member reports the state of its whole set, even after it's corrected, so one call
-        // is enough.
-        auto request = fetchRequest(session, id);
+        auto changes = waiter.next({target});
         // An outage before the first response isn't retried, because the address may be wrong.
-        if (!request && (!hasResponded || !request.error().isTransient() ||
-                         !request.error().refusedCertificate.isEmpty()))
-            return session.reportError(request.error());
-        if (!request) {
-            (void)client::pauseFor(backoff.next(request.error().error.retryAfterSeconds), {});
+        if (!changes && (!hasResponded || !isOutage(changes.error())))
+            return session.reportError(changes.error());
+        if (!changes)
             continue;
-        }
+        if (changes->empty())
+            stop(u"Interrupted."_s, exit_codes::refused);
+        api::AccessRequest &request = changes->at(target).front();
         // Ignore the set if we kept an order for this request. An order is never part of a set, and
         // only its receipt shows that it was executed.
-        if (request->set && keptOrderOf(id))
-            request->set.reset();
+        if (request.set && keptOrderOf(id))
+            request.set.reset();
         if (!std::exchange(hasResponded, true) && !isForPrograms(session))
-            print(watchedTitle(session, *request));
-        backoff.reset();
-        const QString state = watchedState(*request);
+            print(watchedTitle(session, request));
+        const QString state = watchedState(request);
         if (state != std::exchange(lastState, state) && session.form() != OutputForm::Json)
             print(state);
-        if (const auto status = watchedStatus(*request);
+        if (const auto status = watchedStatus(request);
             status != api::RequestStatus::Pending && status != api::RequestStatus::Approved)
-            return request->set ? showEndOfSet(session, *request) : showEnd(session, *request);
-        (void)client::pauseFor(pollInterval, {});
+            return request.set ? showEndOfSet(session, request) : showEnd(session, request);
     }
 }
 

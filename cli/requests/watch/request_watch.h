@@ -5,7 +5,7 @@
 
 namespace sb::cli {
 
-/// Prints each new state until the request or its set has ended, with one call per poll. Returns
+/// Prints each new state until the request or its set has ended. Returns
 /// the exit code, which is `done` only if every request was executed.
 [[nodiscard]] int watchRequest(Session &session, const QUuid &id);
 

@@ -23,6 +23,9 @@ constexpr int retryChecks = 16;
 /// Maximum number of consecutive user calls that may run ahead of an agent that is polling for
 /// work.
 constexpr int maxPeopleInARow = 8;
+/// After checking the watchers, we rest this many times as long as that took. However many there
+/// are, their checks then use at most a quarter of one worker's time.
+constexpr int restPerCheckTime = 3;
 
 /// Returns whether the pool's queue is bounded, in which case senders take turns.
 bool takesTurns(WorkerPool workerPool)
@@ -42,6 +45,7 @@ Dispatcher::Dispatcher(WorkerSettings settings, ExceptionTranslator translate,
     connect(&m_retry, &QTimer::timeout, this, [this] {
         runParked(m_parked, false);
         runParked(m_parkedStreams, false);
+        runParked(m_parkedWatchers, false);
     });
     m_retry.start(m_settings.parkedRetry / retryChecks);
     connect(&m_shed, &QTimer::timeout, this, &Dispatcher::shedOverdue);
@@ -293,6 +297,9 @@ void Dispatcher::perform(Call &call) const
     }
     // The only catch in a worker thread. No exception may end the process.
     try {
+        // A watcher is only queued if it has to run. Ending its wait first frees what that holds.
+        if (call.isWatcher())
+            call.response.wait = {};
         const auto &mayHaveResult = call.response.wait.mayHaveResult;
         call.ranSince.start();
         if (mayHaveResult && !mayHaveResult())
@@ -341,13 +348,7 @@ void Dispatcher::finish(const std::shared_ptr<Call> &call)
         if (!call->deadline)
             call->deadline = now + wait;
         if (now < *call->deadline) {
-            Parked &parked = parkedOf(*call);
-            // If there was a wake-up while the call was running, it may have missed the change, so
-            // run it again.
-            if (call->wakeUps == parked.wakeUps)
-                parked.calls.push_back(call);
-            else
-                enqueue(call);
+            park(call);
             return;
         }
     }
@@ -358,6 +359,25 @@ void Dispatcher::finish(const std::shared_ptr<Call> &call)
         // Use a precise timer. A coarse one would batch the responses, whereas their pauses are
         // supposed to spread them out.
         QTimer::singleShot(pause, Qt::PreciseTimer, this, respond);
+}
+
+void Dispatcher::park(const std::shared_ptr<Call> &call)
+{
+    Parked &parked = parkedOf(*call);
+    // If there was a wake-up while the call was running, it may have missed the change.
+    const bool wasWoken = call->wakeUps != parked.wakeUps;
+    if (wasWoken && !call->isWatcher())
+        return enqueue(call);
+    parked.calls.push_back(call);
+    if (wasWoken)
+        runReadyCalls(parked);
+}
+
+/// One change can affect every watcher, so they only get half of the queue. Otherwise they would
+/// crowd out other calls.
+bool Dispatcher::mayResume(const Call &call) const
+{
+    return !call.isWatcher() || queued(call.task.workerPool) <= m_settings.normalQueue / 2;
 }
 
 void Dispatcher::wake()
@@ -371,6 +391,7 @@ void Dispatcher::gatherWakes()
     QTimer::singleShot(wakeGathering, this, [this] {
         m_wakePosted = false;
         runParked(m_parked, true);
+        runParked(m_parkedWatchers, true);
     });
     if (!m_streamWake.isActive())
         m_streamWake.start(streamWakeGathering);
@@ -378,6 +399,8 @@ void Dispatcher::gatherWakes()
 
 Dispatcher::Parked &Dispatcher::parkedOf(const Call &call)
 {
+    if (call.isWatcher())
+        return m_parkedWatchers;
     return call.task.workerPool == WorkerPool::Stream ? m_parkedStreams : m_parked;
 }
 
@@ -389,9 +412,11 @@ void Dispatcher::runParked(Parked &parked, bool isWakeUp)
     bool isTestDue = false;
     for (const std::shared_ptr<Call> &call : std::exchange(parked.calls, {})) {
         const bool isDue = isWakeUp || isRetryDue(*call);
-        if (now >= call->deadline.value() || call->task.isGone()) {
+        const bool isOver = now >= call->deadline.value();
+        const bool hasLastRun = isOver && call->isWatcher() && mayResume(*call);
+        if ((isOver && !hasLastRun) || call->task.isGone()) {
             call->task.done(std::move(call->response));
-        } else if (isDue && !call->response.wait.mayHaveResult) {
+        } else if (hasLastRun || (isDue && !call->response.wait.mayHaveResult)) {
             enqueue(call);
         } else {
             parked.calls.push_back(call);
@@ -413,32 +438,47 @@ void Dispatcher::runReadyCalls(Parked &parked)
     // The calls stay parked and may end in the meantime, so the worker gets copies of their checks.
     using Question = std::pair<std::shared_ptr<Call>, std::function<bool()>>;
     const auto questions = std::make_shared<std::vector<Question>>();
+    std::function<void()> prepare;
     for (const std::shared_ptr<Call> &call : parked.calls) {
         if (call->response.wait.mayHaveResult) {
             call->ranSince.start();
             questions->emplace_back(call, call->response.wait.mayHaveResult);
+            prepare = call->response.wait.prepareChecks;
         }
     }
-    run({.workerPool = WorkerPool::Asking,
-         .work =
-             [questions] {
-                 for (Question &question : *questions) {
-                     if (!question.second())
-                         question.second = nullptr;
-                 }
-                 return Response();
-             },
-         .done =
-             [this, &parked, questions](const Response &) {
-                 for (const auto &[call, isWanted] : std::exchange(*questions, {})) {
-                     if (isWanted && std::erase(parked.calls, call) > 0)
-                         enqueue(call);
-                 }
-                 parked.isAsking = false;
-                 if (std::exchange(parked.asksAgain, false) && !parked.calls.empty())
-                     runReadyCalls(parked);
-             },
-         .isGone = [] { return false; }});
+    const auto rest = std::make_shared<Milliseconds>(0);
+    const auto check = [questions, prepare, rest] {
+        if (prepare) {
+            QElapsedTimer preparing;
+            preparing.start();
+            prepare();
+            *rest = Milliseconds(preparing.elapsed()) * restPerCheckTime;
+        }
+        for (Question &question : *questions) {
+            if (!question.second())
+                question.second = nullptr;
+        }
+        return Response();
+    };
+    const auto resume = [this, &parked, questions, rest](const Response &) {
+        for (const auto &[call, isWanted] : std::exchange(*questions, {})) {
+            if (isWanted && mayResume(*call) && std::erase(parked.calls, call) > 0)
+                enqueue(call);
+        }
+        if (*rest == Milliseconds(0))
+            return endChecks(parked);
+        QTimer::singleShot(*rest, this, [this, &parked] { endChecks(parked); });
+    };
+    run({.workerPool = WorkerPool::Asking, .work = check, .done = resume, .isGone = [] {
+             return false;
+         }});
+}
+
+void Dispatcher::endChecks(Parked &parked)
+{
+    parked.isAsking = false;
+    if (std::exchange(parked.asksAgain, false) && !parked.calls.empty())
+        runReadyCalls(parked);
 }
 
 void Dispatcher::releaseParked()
@@ -446,7 +486,7 @@ void Dispatcher::releaseParked()
     // Streams can still be parked after this, because their connections are responsible for ending
     // them.
     m_parksNoMore = true;
-    for (Calls *calls : {&m_parked.calls, &m_parkedStreams.calls}) {
+    for (Calls *calls : {&m_parked.calls, &m_parkedStreams.calls, &m_parkedWatchers.calls}) {
         for (const std::shared_ptr<Call> &call : std::exchange(*calls, {}))
             call->task.done(std::move(call->response));
     }

@@ -106,7 +106,8 @@ public:
 
     [[nodiscard]] qsizetype parked() const
     {
-        return static_cast<qsizetype>(m_parked.calls.size() + m_parkedStreams.calls.size());
+        return std::ssize(m_parked.calls) + std::ssize(m_parkedStreams.calls) +
+               std::ssize(m_parkedWatchers.calls);
     }
 
 Q_SIGNALS:
@@ -129,6 +130,8 @@ private:
         QElapsedTimer ranSince;
         /// The value of Parked::wakeUps when the call was last queued.
         quint64 wakeUps = 0;
+
+        [[nodiscard]] bool isWatcher() const { return response.wait.prepareChecks != nullptr; }
     };
 
     using Calls = std::deque<std::shared_ptr<Call>>;
@@ -137,7 +140,7 @@ private:
     {
         Calls calls;
         quint64 wakeUps = 0;
-        /// True while the task started by `runReadyCalls` is queued or running.
+        /// True while the task started by `runReadyCalls` is queued, running or resting.
         bool isAsking = false;
         bool asksAgain = false;
     };
@@ -185,8 +188,11 @@ private:
     void gatherWakes();
     void finish(const std::shared_ptr<Call> &call);
     [[nodiscard]] Parked &parkedOf(const Call &call);
+    void park(const std::shared_ptr<Call> &call);
+    [[nodiscard]] bool mayResume(const Call &call) const;
     void runParked(Parked &parked, bool isWakeUp);
     void runReadyCalls(Parked &parked);
+    void endChecks(Parked &parked);
 
     WorkerSettings m_settings;
     ExceptionTranslator m_translate;
@@ -199,6 +205,9 @@ private:
     Calls m_finished;
     Parked m_parked;
     Parked m_parkedStreams;
+    /// Separate, so that their checks never hold up those of agents. Always woken together with
+    /// `m_parked`, because a call only turns out to be a watcher after its first run.
+    Parked m_parkedWatchers;
     bool m_parksNoMore = false;
     QTimer m_retry;
     QTimer m_shed;

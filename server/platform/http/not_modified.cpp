@@ -4,15 +4,12 @@
 
 namespace sb::http {
 
-namespace {
-
-/// Returns whether If-None-Match lists the tag. Splits at commas, because this server's tags
-/// contain none.
 bool isKnown(const QByteArray &entityTag, const Request &request)
 {
     for (const auto &[name, value] : request.headers) {
         if (name != "if-none-match")
             continue;
+        // This server's tags contain no commas.
         for (const QByteArray &item : value.split(',')) {
             const QByteArray tag = item.trimmed();
             const qsizetype quote = tag.startsWith("W/") ? 2 : 0;
@@ -25,8 +22,6 @@ bool isKnown(const QByteArray &entityTag, const Request &request)
     }
     return false;
 }
-
-} // namespace
 
 QByteArray tagAsWritten(const QByteArray &opaque)
 {

@@ -11,6 +11,9 @@ namespace sb::http {
 /// refers to the same version.
 [[nodiscard]] QByteArray tagAsWritten(const QByteArray &opaque);
 
+/// Returns whether If-None-Match lists the tag, which is in quotes and has no `W/`.
+[[nodiscard]] bool isKnown(const QByteArray &entityTag, const Request &request);
+
 /// Returns `response`, or a 304 if the client already has this version.
 [[nodiscard]] Response unlessKnown(Response response, const Request &request);
 

@@ -25,6 +25,10 @@ struct Wait
     /// A cheap check that runs on a worker after each wake-up, and at intervals of
     /// WorkerSettings::parkedRetry. If it returns false, the handler is skipped.
     std::function<bool()> mayHaveResult = {};
+    /// Set for a watcher: a user's call that waits for a change. There can be thousands, so one run
+    /// of this function does the database work for all their checks, and every watcher must pass
+    /// the same one. A watcher's handler also runs when the timeout expires.
+    std::function<void()> prepareChecks = {};
 };
 
 struct Response;

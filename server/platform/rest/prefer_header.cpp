@@ -1,5 +1,7 @@
 #include "server/platform/rest/prefer_header.h"
 
+#include <algorithm>
+
 namespace sb::handlers {
 
 std::optional<QByteArray> preferenceOf(const http::Request &request, QByteArrayView name)
@@ -22,6 +24,17 @@ std::optional<QByteArray> preferenceOf(const http::Request &request, QByteArrayV
 bool wantsRepresentation(const http::Request &request)
 {
     return preferenceOf(request, "return") == "representation";
+}
+
+std::chrono::seconds waitPreferenceOf(const http::Request &request)
+{
+    constexpr int maxWaitSeconds = 30;
+    const auto wait = preferenceOf(request, "wait");
+    bool isNumber = false;
+    const int seconds = wait ? wait->toInt(&isNumber) : 0;
+    if (isNumber && seconds >= 0)
+        return std::chrono::seconds(std::min(seconds, maxWaitSeconds));
+    return std::chrono::seconds(0);
 }
 
 } // namespace sb::handlers

@@ -3,6 +3,7 @@
 
 #include "server/platform/http/request.h"
 
+#include <chrono>
 #include <optional>
 
 #include <QByteArray>
@@ -16,5 +17,8 @@ namespace sb::handlers {
 /// Returns whether the caller prefers `return=representation`, a response with the resulting
 /// object.
 [[nodiscard]] bool wantsRepresentation(const http::Request &request);
+/// Returns how long the client is willing to wait: 0 to 30 s. An unreadable preference is ignored
+/// (RFC 7240, section 2).
+[[nodiscard]] std::chrono::seconds waitPreferenceOf(const http::Request &request);
 
 } // namespace sb::handlers

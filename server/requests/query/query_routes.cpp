@@ -6,6 +6,7 @@
 #include "server/requests/query/request_query.h"
 #include "server/requests/query/request_timeline.h"
 #include "server/requests/query/secret_history.h"
+#include "server/requests/query/waiting_routes.h"
 #include "server/requests/request_body.h"
 #include "server/requests/routes.h"
 #include "shared/api/request_text.h"
@@ -48,8 +49,11 @@ storage::RequestFilter requestFilterFrom(const Request &request)
 
 void addRequestQueryRoutes(Routes &routes, const services::RequestQuery &query,
                            const services::RequestExplainer &explainer,
-                           const services::RequestTimeline &timeline, const QString &pagesUrl)
+                           const services::RequestTimeline &timeline, services::RequestWatch &watch,
+                           const QString &pagesUrl)
 {
+    addRequestStatesRoute(routes, watch);
+
     routes.get(
         paths::requests,
         {.query =
@@ -68,14 +72,21 @@ void addRequestQueryRoutes(Routes &routes, const services::RequestQuery &query,
                     item.url = api::requestUrl(pagesUrl, item.id);
                 return found;
             };
-            return respondWithPage(request, list, largeRowsPerBatch);
+            const auto respond = [&] { return respondWithPage(request, list, largeRowsPerBatch); };
+            if (!filter.setId || request.queryText(names::cursor))
+                return respond();
+            return respondOnceChanged(request, watch, {.id = *filter.setId, .isSet = true},
+                                      respond);
         });
 
     routes.get(paths::request, [&](const Request &request) {
+        const QUuid id = idOf(request);
         const bool withApprovers = preferenceOf(request, "approvers").has_value();
-        auto found = orRefuse(query.getWithValueChecks(request.call, idOf(request), withApprovers));
-        found.url = api::requestUrl(pagesUrl, found.id);
-        return respondWith(found);
+        return respondOnceChanged(request, watch, {.id = id}, [&] {
+            auto found = orRefuse(query.getWithValueChecks(request.call, id, withApprovers));
+            found.url = api::requestUrl(pagesUrl, found.id);
+            return respondWith(found);
+        });
     });
 
     routes.get(paths::requestExplain, [&](const Request &request) {

@@ -244,9 +244,9 @@ private Q_SLOTS:
     void copyOfFiftyNeedsNoCallPerSecret()
     {
         VERIFY_MATCH(m_site->run(u"copy /many/ params:/copies/ --all --reason x"_s), u"^0 "_s);
-        // The number of polls depends on the agent's speed.
-        const QStringList calls = takeTargets({"set_id="});
-        QVERIFY2(calls.size() <= 25, qPrintable(calls.join(u'\n')));
+        const QStringList calls = takeTargets({});
+        QVERIFY2(calls.size() <= 27 && calls.filter(u"set_id="_s).size() <= 2,
+                 qPrintable(calls.join(u'\n')));
         // The agent says the same about every parameter that it creates.
         const QString result = m_site->run(u"request watch "_s + newestSet());
         VERIFY_MATCH(result, u"(?s)^0 .*Needs attention: every secret"_s);

@@ -112,6 +112,7 @@ const std::map<QByteArray, QString> &gates()
         {"POST /api/v1/requests/signed", u"secret.request"_s},
         {"GET /api/v1/requests", u"bearer"_s},
         {"GET /api/v1/requests/{id}", u"bearer"_s},
+        {"GET /api/v1/request-states", u"bearer"_s},
         {"POST /api/v1/requests/{id}/approve", u"bearer"_s},
         {"POST /api/v1/requests/{id}/reject", u"bearer"_s},
         {"POST /api/v1/requests/{id}/cancel", u"bearer"_s},

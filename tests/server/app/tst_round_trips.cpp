@@ -94,6 +94,7 @@ const std::vector<CountedRead> &countedReads()
         {"/api/v1/users/{id}/trusts", "user", 4},
         {"/api/v1/users/{id}/roles", "user", 4},
         {"/api/v1/projects/{id}/environments", "project", 2},
+        {"/api/v1/request-states", "", 2},
         {"/api/v1/requests", "", 4},
         {"/api/v1/requests?with_summary=true", "", 6},
         {"/api/v1/auth/methods", "", 0},
