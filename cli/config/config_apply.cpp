@@ -7,7 +7,10 @@
 #include "shared/client/call_series.h"
 
 #include <algorithm>
+#include <ranges>
 #include <set>
+
+#include <QDeadlineTimer>
 
 namespace sb::cli {
 
@@ -48,169 +51,184 @@ NamedObject asPlanned(Session &session, const ConfigState &state, const ConfigSt
     return found;
 }
 
-class Applier
+/// The steps from index `first` up to `end`, which are saved together.
+struct Batch
 {
-public:
-    Applier(Session &session, ConfigState &state, const ApplyRules &rules)
-        : m_session(session), m_state(state), m_rules(rules)
-    {}
-
-    void apply(const ConfigStep &step)
-    {
-        // A grant's expiration is updated by granting it again.
-        if (step.kind == StepKind::Create ||
-            (step.kind == StepKind::Update && step.object == StepObject::Grant))
-            return create(step);
-        // These objects can't be edited, so there is no concurrent change to check for before
-        // deleting.
-        if (isContentItsName(step.object))
-            return warnOf(
-                deleteObject(m_session, routesOf(step.object),
-                             {.object = {{u"id"_s, m_state.idOf(step.object, step.name)}}}));
-        const auto found = asPlanned(m_session, m_state, step);
-        const StepCall call = changeOf(m_state, step);
-        if (call.method == "DELETE")
-            warnOf(deleteObject(m_session, routesOf(step.object), found));
-        else
-            replace(call, found.entityTag);
-    }
-
-private:
-    void create(const ConfigStep &step)
-    {
-        const auto made =
-            createObject(m_session, routesOf(step.object), creationOf(m_state, step).body);
-        m_state.remember(step.object, step.name, made.value("id"_L1).toString());
-        warnOf(made);
-        for (const StepCall &completion : completionsOf(m_state, step))
-            replace(completion, {});
-    }
-
-    void replace(const StepCall &call, const QByteArray &entityTag)
-    {
-        // Only the files decide what a protected folder's workflow contains.
-        warnOf(replaceObject(m_session, call.path, call.body, entityTag, {"keep-protections"_ba}));
-    }
-
-    void warnOf(const QJsonObject &response) const
-    {
-        if (m_rules.showsWarnings)
-            return warnOfChange(response);
-        // The review showed the combined effect of all steps on the rules as they were then. A
-        // later step can still fail, or someone else may have changed a rule since, so warn about
-        // any weakening that the review didn't show.
-        const QJsonValue effectJson = response.value("effect"_L1);
-        if (!effectJson["is_weaker"_L1].toBool())
-            return;
-        const auto effect = parsed<api::Effect>(effectJson.toObject());
-        const auto isShown = [this](const QString &line) {
-            return m_rules.shownEffect.contains(line);
-        };
-        // Compare the detailed lines too, because a summary line can cover several folders and this
-        // step may change only some of them.
-        if (std::ranges::all_of(effect.displayLines(), isShown) ||
-            std::ranges::all_of(effect.lines, isShown))
-            return;
-        printError(
-            effect.isMixed
-                ? u"One step changed rules, as shown below. A later step may reverse this."_s
-                : u"One step weakened rules, as shown below. A later step may reverse this."_s);
-        for (const QString &line : effect.displayLines())
-            printError(terminalSafe(line));
-    }
-
-    Session &m_session;
-    ConfigState &m_state;
-    const ApplyRules &m_rules;
+    std::size_t first = 0;
+    std::size_t end = 0;
+    StepScript script;
 };
 
-/// Collects the steps' API calls into a script. Ends the command if someone has changed an object
-/// since the plan was made.
-StepScript scriptOf(Session &session, const ConfigState &state,
-                    const std::vector<ConfigStep> &steps, const ApplyRules &rules)
+/// Collects the calls of up to `size` steps. Ends the command if someone has changed one of their
+/// objects since the plan was made.
+Batch batchOf(Session &session, const ConfigState &state, const std::vector<ConfigStep> &steps,
+              const ApplyRules &rules, std::size_t first, std::size_t size)
 {
-    StepScript script(state);
+    Batch batch{.first = first, .end = first, .script = StepScript(state)};
     // Only an object's first step checks the ETag. Its later steps run in the same transaction and
     // see that step's result.
     std::set<std::pair<StepObject, QString>> touched;
-    for (std::size_t at = 0; at < steps.size(); ++at) {
-        const ConfigStep &step = steps[at];
-        if (rules.skips(at))
+    // A plan that passed the dry run as a whole must not be split, even if ETags make it larger.
+    const auto isFull = [&] { return rules.batchSize && batch.script.isFull(); };
+    for (; batch.end < std::min(first + size, steps.size()) && !isFull(); ++batch.end) {
+        const ConfigStep &step = steps[batch.end];
+        if (rules.skips(batch.end))
             continue;
         const bool isFirst = touched.insert({step.object, step.name}).second;
         const bool mayBeEdited =
             isFirst && step.kind != StepKind::Create && !isContentItsName(step.object);
-        script.add(at, step,
-                   mayBeEdited ? asPlanned(session, state, step).entityTag : QByteArray());
+        batch.script.add(batch.end, step,
+                         mayBeEdited ? asPlanned(session, state, step).entityTag : QByteArray());
     }
-    return script;
+    return batch;
 }
 
-/// Prints why the script wasn't saved, or may not have been. Returns the exit code.
-int reportScriptError(const Session &session, client::ApiError error, const StepScript &script,
-                      const std::vector<ConfigStep> &steps)
+/// True if the server ran out of time and saved nothing. Only the text distinguishes this from an
+/// outage, after which we can't tell.
+bool wasTooSlow(const client::ApiError &error)
+{
+    return error.status == 503 && error.error.message.startsWith("The changes took too long"_L1);
+}
+
+/// Returns no value if the batch was too slow and may be split. Retrying it would only block other
+/// users' edits for longer.
+client::ApiResult<std::optional<QJsonValue>> sendBatch(const Session &session, const Batch &batch,
+                                                       const ApplyRules &rules)
+{
+    using Saved = std::optional<QJsonValue>;
+    const QByteArray body = batch.script.body({{u"fail_if_weaker"_s, rules.failIfWeaker}});
+    const QString key = client::makeIdempotencyKey();
+    const bool maySplit = rules.batchSize && batch.end - batch.first > 1;
+    return session.waitWithRetry<Saved>(
+        [&](QObject *context, const client::ResponseCallback<Saved> &callback) {
+            session.api().post(contract::pathOf(contract::routes::apply), body, key, context,
+                               [=](const client::ApiResult<client::JsonResponse> &response) {
+                                   if (response)
+                                       callback(Saved(response->value));
+                                   else if (maySplit && wasTooSlow(response.error()))
+                                       callback(Saved());
+                                   else
+                                       callback(client::apiFailure(response));
+                               });
+        });
+}
+
+/// Prints why the batch wasn't saved, or may not have been. Returns the exit code.
+int reportBatchError(const Session &session, client::ApiError error, const Batch &batch,
+                     const std::vector<ConfigStep> &steps)
 {
     const std::vector<core::ErrorDetail> details = std::exchange(error.error.details, {});
     const QString pointer = details.empty() ? QString() : details.front().pointer;
     const std::size_t call = pointer.section(u'/', 2, 2).toULongLong();
-    if (pointer.startsWith("/calls/"_L1) && call < script.steps().size()) {
-        const ConfigStep &step = steps[script.steps()[call]];
+    if (pointer.startsWith("/calls/"_L1) && call < batch.script.steps().size()) {
+        const ConfigStep &step = steps[batch.script.steps()[call]];
         error.error.message =
             u"Stopped at %1. %2"_s.arg(titleOf(step.object, step.name), error.error.message);
     }
     const int code = session.reportCause(error);
-    printError(
-        client::mayHaveWorked(error)
-            ? u"Either all of the changes were saved or none were. Run “sbctl diff” to check."_s
-            : u"Nothing was changed."_s);
     return pointer == "/fail_if_weaker"_L1 ? exit_codes::weaker : code;
+}
+
+bool mayBeSaved(const client::ApiError &error)
+{
+    return error.error.code == core::ErrorCode::AlreadyDone ||
+           (client::mayHaveWorked(error) && !wasTooSlow(error));
+}
+
+/// Counts the steps that we save. A failure is reported in these terms.
+struct Progress
+{
+    std::size_t total = 0;
+    std::size_t saved = 0;
+    /// The size of a batch whose response was lost.
+    std::size_t inDoubt = 0;
+};
+
+QString failureText(const Progress &progress)
+{
+    if (progress.inDoubt == progress.total)
+        return u"Either all of the changes were saved or none were. Run “sbctl diff” to check."_s;
+    if (progress.saved + progress.inDoubt == 0)
+        return u"Nothing was changed."_s;
+    QString text = u"Saved %1 of %2 changes."_s.arg(progress.saved).arg(progress.total);
+    if (progress.inDoubt > 0)
+        text += u" The next %1 may also have been saved."_s.arg(
+            progress.inDoubt == 1 ? u"one"_s : QString::number(progress.inDoubt));
+    return text + u" To apply the rest, run “sbctl apply” again."_s;
+}
+
+std::size_t countSteps(const ApplyRules &rules, std::size_t first, std::size_t end)
+{
+    return static_cast<std::size_t>(
+        std::ranges::count_if(std::views::iota(first, end), std::not_fn(rules.skips)));
+}
+
+/// Reports the saved steps, and remembers the IDs of new objects for the later batches.
+void finishBatch(ConfigState &state, const std::vector<ConfigStep> &steps, const ApplyRules &rules,
+                 const Batch &batch, const QJsonValue &response)
+{
+    for (std::size_t at = batch.first; at < batch.end; ++at) {
+        const ConfigStep &step = steps[at];
+        if (rules.skips(at))
+            continue;
+        if (step.kind == StepKind::Create)
+            state.remember(step.object, step.name,
+                           response[u"new_ids"][batch.script.idOf(step)].toString());
+        rules.finished(at);
+    }
+}
+
+/// Warns about any effect that the review didn't show. It can't show that of a large plan, and
+/// someone else may have changed a rule or made a request since.
+void warnOfBatch(const ApplyRules &rules, const QJsonValue &response)
+{
+    auto effect = parsed<api::Effect>(response[u"effect"].toObject());
+    if (!rules.batchSize) {
+        effect.paths.clear();
+        effect.decisions.clear();
+    }
+    warnOfEffect(effect, rules.shownEffect);
+}
+
+void saveBatches(Session &session, ConfigState &state, const std::vector<ConfigStep> &steps,
+                 const ApplyRules &rules, Progress &progress)
+{
+    // A batch that was this quick can be doubled, and still stay well within the server's limit.
+    constexpr std::chrono::seconds quick(2);
+    std::size_t size = rules.batchSize.value_or(steps.size());
+    for (std::size_t first = 0; progress.saved < progress.total;) {
+        const Batch batch = batchOf(session, state, steps, rules, first, size);
+        const std::size_t count = countSteps(rules, first, batch.end);
+        const QDeadlineTimer quickEnd(quick);
+        const auto response = sendBatch(session, batch, rules);
+        if (!response) {
+            progress.inDoubt = mayBeSaved(response.error()) ? count : 0;
+            throw Stop{reportBatchError(session, response.error(), batch, steps)};
+        }
+        if (!*response) {
+            size = (batch.end - first) / 2;
+            continue;
+        }
+        finishBatch(state, steps, rules, batch, **response);
+        progress.saved += count;
+        first = batch.end;
+        warnOfBatch(rules, **response);
+        if (!quickEnd.hasExpired())
+            size = std::min(size * 2, steps.size());
+    }
 }
 
 } // namespace
 
-int applyTogether(Session &session, const ConfigState &state, const std::vector<ConfigStep> &steps,
-                  const ApplyRules &rules)
-{
-    std::optional<StepScript> script;
-    try {
-        script = scriptOf(session, state, steps, rules);
-    } catch (const Stop &stop) {
-        printError(u"Nothing was changed."_s);
-        return stop.exitCode;
-    }
-    const auto response = session.tryPost(contract::pathOf(contract::routes::apply),
-                                          script->body({{u"fail_if_weaker"_s, rules.failIfWeaker}}),
-                                          client::makeIdempotencyKey());
-    if (!response)
-        return reportScriptError(session, response.error(), *script, steps);
-    for (std::size_t at = 0; at < steps.size(); ++at) {
-        if (!rules.skips(at))
-            rules.finished(at);
-    }
-    // Someone else may have changed a rule or made a request since the review, so warn about any
-    // effect that the review didn't show.
-    auto effect = parsed<api::Effect>(response->value["effect"_L1].toObject());
-    effect.paths.clear();
-    effect.decisions.clear();
-    warnOfEffect(effect, rules.shownEffect);
-    return exit_codes::done;
-}
-
 int applySteps(Session &session, ConfigState &state, const std::vector<ConfigStep> &steps,
                const ApplyRules &rules)
 {
-    Applier applier(session, state, rules);
-    for (std::size_t at = 0; at < steps.size(); ++at) {
-        if (rules.skips(at))
-            continue;
-        try {
-            applier.apply(steps[at]);
-        } catch (const Stop &stop) {
-            printError(terminalSafe(u"Stopped at %1. To continue, run “sbctl apply” again."_s.arg(
-                titleOf(steps[at].object, steps[at].name))));
-            return stop.exitCode;
-        }
-        rules.finished(at);
+    Progress progress{.total = countSteps(rules, 0, steps.size())};
+    try {
+        saveBatches(session, state, steps, rules, progress);
+    } catch (const Stop &stop) {
+        printError(failureText(progress));
+        return stop.exitCode;
     }
     return exit_codes::done;
 }

@@ -4,6 +4,7 @@
 #include "cli/config/config_state.h"
 
 #include <functional>
+#include <optional>
 
 #include <QStringList>
 
@@ -15,22 +16,17 @@ struct ApplyRules
     std::function<bool(std::size_t)> skips = {};
     /// Called after each step with its index.
     std::function<void(std::size_t)> finished = {};
-    /// Whether to print the warnings in the server's responses. Not needed if the plan's review
-    /// already showed them.
-    bool showsWarnings = false;
+    /// For a plan that is too large to save at once, how many steps to try first.
+    std::optional<std::size_t> batchSize = {};
     /// The lines of the plan's effect that the user already saw in the review.
     QStringList shownEffect = {};
-    /// Whether to save nothing if the steps would weaken a rule. Only used by applyTogether.
+    /// Whether to refuse a batch that would weaken a rule.
     bool failIfWeaker = false;
 };
 
-/// Saves all steps atomically. On failure, prints the reason. Returns the exit code.
-[[nodiscard]] int applyTogether(Session &session, const ConfigState &state,
-                                const std::vector<ConfigStep> &steps, const ApplyRules &rules);
-
-/// Applies the steps one at a time, for plans that are too large for one call. Stops at the first
-/// step that fails and prints why. A second run continues with the remaining steps. Returns the
-/// exit code.
+/// Saves the steps in order: all atomically, or in atomic batches if `rules` has a batch size. On
+/// failure, prints the reason and what was saved. A second run continues with the remaining steps.
+/// Returns the exit code.
 [[nodiscard]] int applySteps(Session &session, ConfigState &state,
                              const std::vector<ConfigStep> &steps, const ApplyRules &rules);
 

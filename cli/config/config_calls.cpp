@@ -29,33 +29,6 @@ StepCall watching(const QString &environmentId, const ConfigStep &step)
             .body = step.after.value("watch"_L1).toObject()};
 }
 
-} // namespace
-
-ObjectRoutes routesOf(StepObject object)
-{
-    switch (object) {
-    case StepObject::Role:
-        return {routes::roles, routes::role, nounOf(object)};
-    case StepObject::Workflow:
-        return {routes::workflows, routes::workflow, nounOf(object)};
-    case StepObject::Policy:
-        return {routes::policies, routes::policy, nounOf(object)};
-    case StepObject::Project:
-        return {routes::projects, routes::project, nounOf(object)};
-    case StepObject::Mapping:
-        return {routes::gitopsAppMappings, routes::gitopsAppMapping, nounOf(object)};
-    case StepObject::Grant:
-        return {routes::userRoles, routes::userRole, nounOf(object)};
-    case StepObject::GroupRole:
-        return {routes::groupRoles, routes::groupRole, nounOf(object)};
-    case StepObject::Store:
-        return {routes::stores, routes::store, nounOf(object)};
-    case StepObject::Environment:
-        break;
-    }
-    return {routes::environments, routes::environment, nounOf(object)};
-}
-
 StepCall creationOf(const ConfigState &state, const ConfigStep &step)
 {
     QJsonObject body = state.toServer(step.object, step.after);
@@ -69,6 +42,8 @@ StepCall creationOf(const ConfigState &state, const ConfigStep &step)
             .body = std::move(body)};
 }
 
+/// Returns the follow-up calls for what can't be set at creation: an environment's targets and
+/// watch.
 std::vector<StepCall> completionsOf(const ConfigState &state, const ConfigStep &step)
 {
     std::vector<StepCall> calls;
@@ -84,6 +59,7 @@ std::vector<StepCall> completionsOf(const ConfigState &state, const ConfigStep &
     return calls;
 }
 
+/// Returns the call that updates or deletes the object. `state` must know its ID.
 StepCall changeOf(const ConfigState &state, const ConfigStep &step)
 {
     const QString id = state.idOf(step.object, step.name);
@@ -118,6 +94,33 @@ StepCall changeOf(const ConfigState &state, const ConfigStep &step)
     return {.method = "PUT"_ba,
             .path = contract::pathOf(routesOf(step.object).one, {id}),
             .body = after};
+}
+
+} // namespace
+
+ObjectRoutes routesOf(StepObject object)
+{
+    switch (object) {
+    case StepObject::Role:
+        return {routes::roles, routes::role, nounOf(object)};
+    case StepObject::Workflow:
+        return {routes::workflows, routes::workflow, nounOf(object)};
+    case StepObject::Policy:
+        return {routes::policies, routes::policy, nounOf(object)};
+    case StepObject::Project:
+        return {routes::projects, routes::project, nounOf(object)};
+    case StepObject::Mapping:
+        return {routes::gitopsAppMappings, routes::gitopsAppMapping, nounOf(object)};
+    case StepObject::Grant:
+        return {routes::userRoles, routes::userRole, nounOf(object)};
+    case StepObject::GroupRole:
+        return {routes::groupRoles, routes::groupRole, nounOf(object)};
+    case StepObject::Store:
+        return {routes::stores, routes::store, nounOf(object)};
+    case StepObject::Environment:
+        break;
+    }
+    return {routes::environments, routes::environment, nounOf(object)};
 }
 
 void StepScript::add(std::size_t index, const ConfigStep &step, const QByteArray &entityTag)

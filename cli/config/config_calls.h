@@ -16,13 +16,6 @@ struct StepCall
 
 [[nodiscard]] ObjectRoutes routesOf(StepObject object);
 
-[[nodiscard]] StepCall creationOf(const ConfigState &state, const ConfigStep &step);
-/// Returns the follow-up calls for what can't be set at creation: an environment's targets and
-/// watch.
-[[nodiscard]] std::vector<StepCall> completionsOf(const ConfigState &state, const ConfigStep &step);
-/// Returns the call that updates or deletes the object. `state` must know its id.
-[[nodiscard]] StepCall changeOf(const ConfigState &state, const ConfigStep &step);
-
 /// Combines the calls of several steps into one request body. Objects that don't exist yet get
 /// placeholder IDs.
 class StepScript
@@ -40,7 +33,14 @@ public:
     /// For each call, the index of the step that it belongs to.
     [[nodiscard]] const std::vector<std::size_t> &steps() const { return m_steps; }
 
-    [[nodiscard]] qsizetype bytes() const { return m_bytes; }
+    /// Returns the ID of the step's object, which is a placeholder if the script creates it.
+    [[nodiscard]] QString idOf(const ConfigStep &step) const
+    {
+        return m_state.idOf(step.object, step.name);
+    }
+
+    /// Returns whether another step could exceed the server's limit of 4 MiB.
+    [[nodiscard]] bool isFull() const { return m_bytes > 3 * 1024 * 1024; }
 
 private:
     void addCall(std::size_t index, const StepCall &call, QJsonObject members = {});

@@ -378,10 +378,14 @@ int carryOut(Session &session, Proposal &proposal, bool isTogether, bool failIfW
     const bool isJson = session.form() == OutputForm::Json;
     // List each step as it's saved if the output is piped, because scripts read that list. At a
     // terminal, the user has just read the plan, so only list the steps to show progress when
-    // they're applied one at a time.
+    // they're applied in batches.
     const bool listsSteps = !isJson && !(isTogether && terminalWidth());
     if (listsSteps)
         print({});
+    // Start with as many steps as the dry run managed.
+    const auto batchSize =
+        isTogether ? std::nullopt
+                   : std::optional(std::max<std::size_t>(proposal.review.checkedSteps, 1));
     std::set<std::size_t> applied;
     const api::Effect reviewed = proposal.review.effect.value_or(api::Effect());
     const ApplyRules rules{.skips = [&](std::size_t at) { return proposal.isDenied(at); },
@@ -391,11 +395,10 @@ int carryOut(Session &session, Proposal &proposal, bool isTogether, bool failIfW
                                    if (listsSteps)
                                        print(terminalSafe(linesOf(proposal.steps[at]).first()));
                                },
-                           .showsWarnings = proposal.review.checkedSteps < proposal.steps.size(),
+                           .batchSize = batchSize,
                            .shownEffect = reviewed.displayLines() + reviewed.lines,
                            .failIfWeaker = failIfWeaker};
-    const int code = isTogether ? applyTogether(session, proposal.state, proposal.steps, rules)
-                                : applySteps(session, proposal.state, proposal.steps, rules);
+    const int code = applySteps(session, proposal.state, proposal.steps, rules);
     if (!isJson && !listsSteps && code == exit_codes::done)
         print(applied.size() == 1 ? u"Saved 1 change."_s
                                   : u"Saved %1 changes."_s.arg(applied.size()));
@@ -441,8 +444,8 @@ int apply(Session &session, const Invocation &given)
     if (!isTogether)
         printLine(
             u"Warning: The server cannot save this many changes at once. sbctl will apply the "
-            u"changes one at a time. Requests created in the meantime may get weaker rules, "
-            u"and if a step fails, earlier steps are not rolled back."_s);
+            u"changes in batches. Requests created in the meantime may get weaker rules, "
+            u"and if a batch fails, earlier batches are not rolled back."_s);
     confirm(given, {.question = u"Apply these changes?"_s});
     return carryOut(session, proposal, isTogether, !allowsWeaker);
 }

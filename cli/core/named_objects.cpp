@@ -348,12 +348,11 @@ QJsonObject createObject(Session &session, const ObjectRoutes &routes, const QJs
 }
 
 QJsonObject replaceObject(Session &session, const QString &path, const QJsonObject &object,
-                          const QByteArray &entityTag, QByteArrayList preferences)
+                          const QByteArray &entityTag)
 {
     client::ApiCall call{.method = "PUT", .path = path, .body = textOf(object)};
     addMatch(call, entityTag);
-    preferences.prepend("return=representation");
-    call.headers.emplace_back("Prefer", preferences.join(", "));
+    call.headers.emplace_back("Prefer", "return=representation");
     const auto response = session.exchange(std::move(call));
     return objectOf(response);
 }

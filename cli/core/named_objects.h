@@ -148,9 +148,9 @@ inline const ObjectRoutes jobRoutes{
 [[nodiscard]] QJsonObject createObject(Session &session, const ObjectRoutes &routes,
                                        const QJsonObject &object);
 /// Sends a PUT to `path` that only succeeds if the ETag is unchanged. Returns the response, which
-/// may be empty. `preferences` are added to the `Prefer` header.
+/// may be empty.
 QJsonObject replaceObject(Session &session, const QString &path, const QJsonObject &object,
-                          const QByteArray &entityTag, QByteArrayList preferences = {});
+                          const QByteArray &entityTag);
 /// Deletes the object. Returns the response, which is empty unless the deletion affects rules.
 QJsonObject deleteObject(Session &session, const ObjectRoutes &routes, const NamedObject &object);
 

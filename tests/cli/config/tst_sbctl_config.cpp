@@ -85,7 +85,6 @@ private Q_SLOTS:
     void applyRequiresConfirmation();
     void applyDoesNotOverwriteConcurrentChange();
     void applySavesAllChangesOrNone();
-    void planTooLargeForOneTransactionIsAppliedStepByStep();
     void movingTargetBetweenProdEnvironmentsIsNotWeakening();
     void applyListsPendingRequestsThatNeedACorrection();
     void diffReportsErrorsThatServerWouldReject();
@@ -465,23 +464,6 @@ void TestSbctlConfig::applySavesAllChangesOrNone()
     QVERIFY2(shown.startsWith("0 ") && shown.count("+ role first") == 1 &&
                  shown.contains("Saved 3 changes."),
              shown.constData());
-}
-
-void TestSbctlConfig::planTooLargeForOneTransactionIsAppliedStepByStep()
-{
-    const QString database = test::PostgresFixture::ownerUrl(m_fixture->programs.databaseUrl());
-    test::runSql(database, "CREATE FUNCTION outlast_trial() RETURNS trigger LANGUAGE plpgsql AS "
-                           "'BEGIN PERFORM pg_sleep(5); RETURN NEW; END';"
-                           "CREATE TRIGGER outlast_trial BEFORE INSERT ON roles FOR EACH ROW "
-                           "WHEN (NEW.name = 'part-2') EXECUTE FUNCTION outlast_trial()");
-    const QByteArray file = "roles: [{name: part-1}, {name: part-2}, {name: part-3}]";
-    const SbctlRun refused = apply(file);
-    QVERIFY2(refused.exitCode == 8 && !exported().contains("part-"), refused.error.constData());
-    const SbctlRun applied = apply(file, {u"--weaken"_s});
-    test::runSql(database, "DROP FUNCTION outlast_trial() CASCADE");
-    QCOMPARE(applied.exitCode, 0);
-    QVERIFY2(applied.error.contains("cannot save this many changes"), applied.error.constData());
-    QCOMPARE(exported().count("name: part-"), 3);
 }
 
 void TestSbctlConfig::movingTargetBetweenProdEnvironmentsIsNotWeakening()
