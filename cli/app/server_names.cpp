@@ -255,10 +255,10 @@ private:
             m_session.api().post(contract::pathOf(routes::requestsPreview),
                                  api::creationBody(draft), {}, context, std::move(callback));
         };
-        const QDeadlineTimer end(maxWait);
+        KeyPauses pauses{QDeadlineTimer(maxWait)};
         QJsonObject preview = callWithTimeout(ask).toObject();
         while (preview.value(u"secret_keys").toArray().isEmpty() &&
-               memberOf(preview, u"key_changes/is_refreshing"_s).toBool() && pausesForKeys(end))
+               memberOf(preview, u"key_changes/is_refreshing"_s).toBool() && pauses.pause())
             preview = callWithTimeout(ask).toObject();
         std::vector<Candidate> found;
         for (const QJsonValue &key : preview.value(u"secret_keys").toArray())

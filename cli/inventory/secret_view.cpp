@@ -200,8 +200,8 @@ int showSecret(Session &session, const QString &id)
 {
     QJsonValue details =
         session.orStop(session.tryPost(contract::pathOf(routes::secretRefresh, {id}))).value;
-    const QDeadlineTimer end(maxWaitForKeys);
-    while (details[u"is_refreshing"].toBool() && pausesForKeys(end))
+    KeyPauses pauses{QDeadlineTimer(maxWaitForKeys)};
+    while (details[u"is_refreshing"].toBool() && pauses.pause())
         details = session.get(contract::pathOf(routes::secretDetails, {id})).value;
     const auto secret = parsed<api::SecretDetails>(details.toObject());
     const QString ownId = core::toText(secret.id);

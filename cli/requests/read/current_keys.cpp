@@ -28,7 +28,7 @@ constexpr std::int64_t maxAgeSeconds = 300;
 
 api::RequestPreview settledPreview(Session &session, const RequestTarget &target)
 {
-    const QDeadlineTimer end(maxWaitForKeys * 5);
+    KeyPauses pauses{QDeadlineTimer(maxWaitForKeys * 5)};
     const auto draft = previewDraftOf(target.draft, api::RequestType::Read, {});
     for (;;) {
         auto response = session.tryCall(session.requests().preview, draft);
@@ -38,7 +38,7 @@ api::RequestPreview settledPreview(Session &session, const RequestTarget &target
                       u"KEY instead."_s,
                       exit_codes::forbidden);
         api::RequestPreview preview = session.orStop(std::move(response));
-        if (!preview.keyChanges.isRefreshing || !pausesForKeys(end))
+        if (!preview.keyChanges.isRefreshing || !pauses.pause())
             return preview;
     }
 }

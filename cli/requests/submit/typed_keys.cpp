@@ -96,7 +96,7 @@ api::RequestPreview previewWithKeys(Session &session, const RequestTarget &targe
 {
     // Wait longer if specific keys are wanted. If they aren't found, the command fails, which is
     // worse than missing a warning.
-    const QDeadlineTimer end(wanted.isEmpty() ? maxWaitForKeys : maxWaitForKeys * 3);
+    KeyPauses pauses{QDeadlineTimer(wanted.isEmpty() ? maxWaitForKeys : maxWaitForKeys * 3)};
     const auto draft = previewDraftOf(target.draft, api::RequestType::Read, {});
     for (;;) {
         api::RequestPreview preview = fetchPreview(session, draft, QDeadlineTimer());
@@ -104,7 +104,7 @@ api::RequestPreview previewWithKeys(Session &session, const RequestTarget &targe
         const bool hasAll =
             !known.isEmpty() &&
             std::ranges::all_of(wanted, [&](const QString &key) { return known.contains(key); });
-        if (hasAll || !preview.keyChanges.isRefreshing || !pausesForKeys(end))
+        if (hasAll || !preview.keyChanges.isRefreshing || !pauses.pause())
             return preview;
     }
 }

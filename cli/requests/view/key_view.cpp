@@ -7,14 +7,18 @@
 #include "shared/api/request_text.h"
 #include "shared/contract/routes.h"
 
+#include <algorithm>
+#include <utility>
+
 namespace sb::cli {
 
 using namespace Qt::StringLiterals;
 
-bool pausesForKeys(const QDeadlineTimer &end)
+bool KeyPauses::pause()
 {
-    constexpr std::chrono::milliseconds keysInterval(200);
-    return !end.hasExpired() && client::pauseFor(keysInterval, {});
+    constexpr std::chrono::milliseconds maxPause(200);
+    const auto time = std::exchange(m_next, std::min(m_next * 3 / 2, maxPause));
+    return !m_end.hasExpired() && client::pauseFor(time, {});
 }
 
 QStringList alignedLines(const std::vector<QStringList> &rows)
@@ -138,7 +142,8 @@ api::RequestPreview fetchPreview(Session &session, const api::RequestDraft &draf
     if (!mayPreview)
         return {};
     auto preview = session.tryCall(session.requests().preview, draft);
-    while (preview && awaitsKeys(*preview, needsCurrentState) && pausesForKeys(end))
+    KeyPauses pauses(end);
+    while (preview && awaitsKeys(*preview, needsCurrentState) && pauses.pause())
         preview = session.tryCall(session.requests().preview, draft);
     if (preview)
         return *preview;

@@ -17,9 +17,20 @@ namespace sb::cli {
 /// than this.
 inline constexpr std::chrono::seconds maxWaitForKeys{3};
 
-/// Pauses before polling again for an agent's response. Returns false immediately if `end` has
-/// passed.
-[[nodiscard]] bool pausesForKeys(const QDeadlineTimer &end);
+/// The pauses between polls for an agent's response. They start short, because an idle agent
+/// responds within a few round trips.
+class KeyPauses
+{
+public:
+    explicit KeyPauses(const QDeadlineTimer &end) : m_end(end) {}
+
+    /// Returns false immediately if the end has passed.
+    [[nodiscard]] bool pause();
+
+private:
+    QDeadlineTimer m_end;
+    std::chrono::milliseconds m_next{20};
+};
 
 /// Returns terminal-safe lines with aligned columns. Nothing is truncated, because every character
 /// of a key matters.
