@@ -78,6 +78,7 @@ Agent::Agent(const AgentConfig &config, const crypto::X25519KeyPair &keys, Store
     if (config.reportsKeyNames)
         m_abilities.append(u"inspect"_s);
     m_abilities.append(m_lock ? u"orders"_s : api::deleteAbility.toString());
+    m_abilities.append(api::typesAbility.toString());
     if (hasDatabaseUsers(m_stores))
         m_abilities.append(api::databaseUsersAbility.toString());
     m_api.addAbilities(m_abilities);

@@ -118,7 +118,8 @@ Result<StoredSecret> awsSecretFrom(const Target &target, const JsonNode &respons
                         .version = form + id->toText(),
                         .shownVersion = id->toText(),
                         .jsonError = outline.jsonError};
-    if (form == otherText && !isWhole) {
+    // The base64 form has no types, so a number replaces plain text with its digits.
+    if (form == otherText && !isWhole && !target.hasNonStringValues) {
         secret.content = objectWithValue(stored.bytes);
     } else if (isPlainInAws(secret)) {
         secret.content = objectWithBytes(stored.bytes);
@@ -132,7 +133,8 @@ Result<StoredSecret> awsSecretFrom(const Target &target, const JsonNode &respons
 StoredSecret missingInAws(const Target &target)
 {
     const bool mayBeBytes =
-        api::isWholeValue(target.config) || target.patchedKeys == QStringList{onlyKey};
+        api::isWholeValue(target.config) ||
+        (target.patchedKeys == QStringList{onlyKey} && !target.hasNonStringValues);
     return {.values = mayBeBytes ? ValueForm::Base64 : ValueForm::Text};
 }
 

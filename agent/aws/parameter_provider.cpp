@@ -115,8 +115,29 @@ QString parameterExpiryNote(const JsonNode &entry)
     return {};
 }
 
-QString newParameterNote(const QString &kmsKey)
+/// Parameter Store's names for its types.
+constexpr api::EnumNames<api::ValueType, 3> parameterTypeNames{
+    {{api::ValueType::String, u"SecureString"},
+     {api::ValueType::PlainString, u"String"},
+     {api::ValueType::StringList, u"StringList"}}};
+
+/// Treats a type that it doesn't know as encrypted.
+api::ValueType parameterTypeIn(const std::optional<JsonNode> &parameter)
 {
+    return api::fromName(parameterTypeNames, textIn(parameter, u"Type"))
+        .value_or(api::ValueType::String);
+}
+
+QString unencryptedNote(api::ValueType type)
+{
+    return u"This is a %1 parameter, so AWS stores its value unencrypted."_s.arg(
+        api::toName(parameterTypeNames, type));
+}
+
+QString newParameterNote(const Target &target, const QString &kmsKey)
+{
+    if (target.unencryptedType)
+        return unencryptedNote(*target.unencryptedType);
     if (kmsKey.isEmpty())
         return u"It's encrypted with the account's default KMS key, “alias/aws/ssm”."_s;
     return u"It's encrypted with the KMS key “%1”."_s.arg(kmsKey);
@@ -209,8 +230,9 @@ Result<StoredSecret> ParameterProvider::fetch(const Target &target, const QStrin
         return awsInvalidResponse();
     StoredSecret secret = cloudSecretOf(target, value->toSecret(), number);
     secret.times.createdAt = awsTimeIn(*parameter, u"LastModifiedDate");
-    if (const QString type = textIn(parameter, u"Type"); type != "SecureString"_L1)
-        secret.remark = u"This is a %1 parameter, so AWS stores its value unencrypted."_s.arg(type);
+    secret.stringType = parameterTypeIn(parameter);
+    if (api::isUnencrypted(secret.stringType))
+        secret.remark = unencryptedNote(secret.stringType);
     // Only parameters of type `text` can be changed. AWS validates other data types asynchronously,
     // and may discard a write that it has already confirmed.
     if (const QString dataType = textIn(parameter, u"DataType");
@@ -240,7 +262,7 @@ Result<StoredSecret> ParameterProvider::readNewest(const Target &target,
 {
     auto secret = fetch(target, {}, stop);
     if (secret && !secret->exists)
-        secret->remark = newParameterNote(m_kmsKey);
+        secret->remark = newParameterNote(target, m_kmsKey);
     return secret;
 }
 
@@ -296,10 +318,9 @@ ParameterProvider::latestInHistory(const QString &name, qint64 maxVersion,
             labels[version] = parameterLabelsIn(entry);
             if (version <= latest.version)
                 continue;
-            const QString type = textIn(entry, u"Type");
             latest = {.version = version,
                       .name = rootedNameIn(entry) == name ? textIn(entry, u"Name") : name,
-                      .isSecure = type != "String"_L1 && type != "StringList"_L1,
+                      .type = parameterTypeIn(entry),
                       .kmsKey = textIn(entry, u"KeyId"),
                       .isAdvanced = textIn(entry, u"Tier") == "Advanced"_L1,
                       .description = textIn(entry, u"Description"),
@@ -310,7 +331,7 @@ ParameterProvider::latestInHistory(const QString &name, qint64 maxVersion,
     } while (!next.isEmpty());
     // We must know the KMS key, because writing without it would switch the parameter to the
     // account's default key.
-    if (latest.isSecure && latest.kmsKey.isEmpty())
+    if (!api::isUnencrypted(latest.type) && latest.kmsKey.isEmpty())
         return failure(ErrorCode::Unavailable,
                        u"Parameter Store didn't report which KMS key the parameter uses."_s);
     std::erase_if(labels, [](const auto &each) { return each.second.isEmpty(); });
@@ -343,7 +364,9 @@ ParameterProvider::attributesToKeep(const Target &target, const StoredSecret &be
 {
     // No second read is needed, because AWS refuses to create a parameter that exists.
     if (!before.exists)
-        return Attributes{.name = target.secretRef, .kmsKey = m_kmsKey};
+        return Attributes{.name = target.secretRef,
+                          .type = target.unencryptedType.value_or(api::ValueType::String),
+                          .kmsKey = m_kmsKey};
     auto latest = latestInHistory(target.secretRef, std::numeric_limits<qint64>::max(), stop);
     if (!latest)
         return latest;
@@ -366,10 +389,13 @@ QByteArray ParameterProvider::putBody(const Attributes &kept, const SecretBytes 
 {
     JsonWriter json;
     json.beginObject().field(u"Name", kept.name).field(u"Overwrite", kept.version > 0);
-    // Omit the type for unencrypted parameters, so that it stays as it is. Sending `String` could
-    // remove encryption that another writer has just turned on.
-    if (kept.isSecure)
-        json.field(u"Type", u"SecureString"_s).fieldIfPresent(u"KeyId", kept.kmsKey);
+    const bool isSecure = !api::isUnencrypted(kept.type);
+    // Omit the type for existing unencrypted parameters, so that it stays as it is. Sending
+    // `String` could remove encryption that another writer has just turned on.
+    if (isSecure || kept.version == 0)
+        json.field(u"Type", api::toName(parameterTypeNames, kept.type));
+    if (isSecure)
+        json.fieldIfPresent(u"KeyId", kept.kmsKey);
     // Always send the tier. Otherwise the account's default applies, and an upgrade can't be
     // reversed.
     json.field(u"Tier", kept.isAdvanced ? u"Advanced"_s : u"Standard"_s);

@@ -35,7 +35,8 @@ private:
         qint64 version = 0;
         /// The name as AWS spells it, which may lack the leading slash.
         QString name = {};
-        bool isSecure = true;
+        /// String stands for SecureString.
+        api::ValueType type = api::ValueType::String;
         QString kmsKey = {};
         bool isAdvanced = false;
         QString description = {};

@@ -47,6 +47,23 @@ bool mayCatchUp(const Work &work, const StoredSecret &stored)
             core::SystemClock().now() < writtenAt->plusSeconds(api::maxReplicaLagSeconds));
 }
 
+/// Tells the store what the types of a patch's values mean for the secret as a whole.
+Result<void> addValueTypes(Target &target, const api::JobPayload &payload)
+{
+    for (const api::WrapOfKey &wrap : payload.wraps.value_or(std::vector<api::WrapOfKey>())) {
+        if (!wrap.type)
+            continue;
+        if (!wrap.type->isKnown())
+            return invalidJob(
+                u"the value for %1 has an unknown type"_s.arg(core::quoted(wrap.key)));
+        const api::ValueType type = *wrap.type;
+        target.hasNonStringValues = target.hasNonStringValues || !api::isString(type);
+        if (api::isUnencrypted(type))
+            target.unencryptedType = type;
+    }
+    return {};
+}
+
 } // namespace
 
 std::optional<api::LatestVersion> latestVersionIn(const api::JobPayload &payload)
@@ -91,6 +108,8 @@ Result<Work> workFrom(const JobTools &tools, const ParsedJob &job)
     if (job.jobType == "patch"_L1)
         work.target.patchedKeys = work.keys;
     work.target.isWhole = work.keys.size() == 1 && api::isValueKey(type, work.keys.front());
+    if (const auto typed = addValueTypes(work.target, payload); !typed)
+        return failure(typed);
     const auto store = findStore(tools.stores, type, payload.clusterName);
     if (store == tools.stores.end())
         return noStore(tools.stores, type, payload.clusterName);

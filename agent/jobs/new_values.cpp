@@ -220,7 +220,7 @@ Holds holdsValues(const JobTools &tools, const QUuid &jobId, const StoredSecret 
         if (value.asIn)
             continue;
         auto held = bundle->values({value.key});
-        const bool isSame = bundle->holds(value.key, value.bytes);
+        const bool isSame = bundle->holds(value.key, value.bytes, value.type);
         if (held.empty() || (!isSame && !value.isGenerated))
             return Holds::No;
         isOfThisClaim = isOfThisClaim && isSame;

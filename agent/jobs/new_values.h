@@ -14,6 +14,8 @@ struct NewValue
 {
     QString key = {};
     core::SecretBytes bytes = {};
+    /// The type that the job specifies, if any.
+    Bundle::Type type = {};
     /// The agent generated the value, so nobody else knows it.
     bool isGenerated = false;
     /// If set, the key is copied from this bundle and `bytes` is ignored. The key is removed if the

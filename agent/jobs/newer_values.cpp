@@ -127,8 +127,9 @@ QStringList changingKeys(const Bundle &held, const std::vector<NewValue> &values
 {
     QStringList changing;
     for (const NewValue &value : values) {
-        if (keys.contains(value.key) && !(value.asIn ? held.holdsAsIn(*value.asIn, value.key)
-                                                     : held.holds(value.key, value.bytes)))
+        if (keys.contains(value.key) &&
+            !(value.asIn ? held.holdsAsIn(*value.asIn, value.key)
+                         : held.holds(value.key, value.bytes, value.type)))
             changing.append(value.key);
     }
     return changing;

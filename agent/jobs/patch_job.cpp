@@ -52,6 +52,8 @@ struct OddKeys
     /// Keys that the secret didn't have before.
     QStringList added = {};
     /// Keys that had another JSON type and now hold a string.
+    QStringList madeText = {};
+    /// Keys that had another JSON type than the one that the job specifies.
     QStringList retyped = {};
     /// Keys whose objects lost fields. We don't name the fields, because their names are part of
     /// the value.
@@ -89,7 +91,8 @@ QString noteOnPatch(const PatchJob &run, const StoredSecret &before, const OddKe
         notes.append(
             u"The secret did not exist%1, so the agent created it."_s.arg(placeText(before)));
     add(u"Stored as text because the new value does not match the old value's JSON type"_s,
-        keys.retyped);
+        keys.madeText);
+    add(u"Changed to the new value's JSON type"_s, keys.retyped);
     add(u"Nested fields were removed because the new value replaces the whole object"_s,
         keys.reduced);
     add(u"Not removed (not found in the secret)"_s, keys.absent);
@@ -185,7 +188,8 @@ bool areKeysAsBefore(const PatchJob &run, const StoredSecret &before, const Stor
     return old && held &&
            std::equal(old->begin(), old->end(), held->begin(), held->end(),
                       [](const Bundle::Value &one, const Bundle::Value &other) {
-                          return one.key == other.key && one.bytes.equals(other.bytes);
+                          return one.key == other.key && one.type == other.type &&
+                                 one.bytes.equals(other.bytes);
                       });
 }
 
@@ -233,11 +237,13 @@ Result<Merged> mergedWith(const PatchJob &run, const StoredSecret &before)
         if (!value.asIn && !before.isDisabled && bundle->values({value.key}).empty())
             odd.added.append(core::quoted(value.key));
         const auto change = value.asIn ? bundle->setAsIn(*value.asIn, value.key)
-                                       : bundle->set(value.key, value.bytes);
+                                       : bundle->set(value.key, value.bytes, value.type);
         if (!change)
             return explained(u"Could not write the secret."_s, change.error());
         isChanged = isChanged || *change != Bundle::Change::None;
         if (*change == Bundle::Change::MadeText)
+            odd.madeText.append(core::quoted(value.key));
+        if (*change == Bundle::Change::Retyped)
             odd.retyped.append(core::quoted(value.key));
         if (*change == Bundle::Change::LostFields)
             odd.reduced.append(core::quoted(value.key));

@@ -75,6 +75,18 @@ Result<QString> dropUnsendable(std::vector<Bundle::Value> &values, bool areKeysN
     return notes.join(u". "_s);
 }
 
+/// Returns the values that a read delivers, with the types that it reports.
+std::vector<Bundle::Value> valuesToRead(const Bundle &bundle, const StoredSecret &stored,
+                                        const QStringList &keys)
+{
+    std::vector<Bundle::Value> values = bundle.values(keys);
+    for (Bundle::Value &value : values) {
+        if (value.type == api::ValueType::String)
+            value.type = stored.stringType;
+    }
+    return values;
+}
+
 Result<void> sealAll(SignedJob &order, std::vector<Bundle::Value> &values)
 {
     for (Bundle::Value &value : values) {
@@ -82,6 +94,8 @@ Result<void> sealAll(SignedJob &order, std::vector<Bundle::Value> &values)
         if (!sealed)
             return failure(sealed);
         value.bytes = std::move(*sealed);
+        // The server must learn nothing about a locked value.
+        value.type.reset();
     }
     return {};
 }
@@ -177,7 +191,7 @@ Result<JobResult> readSecret(const JobTools &tools, const ParsedJob &job, JobSta
     const auto bundle = Bundle::parse(stored->content, stored->values);
     if (!bundle)
         return explained(u"Could not read the secret."_s, bundle.error());
-    std::vector<Bundle::Value> values = bundle->values(work->keys);
+    std::vector<Bundle::Value> values = valuesToRead(*bundle, *stored, work->keys);
     if (values.empty())
         return failure(ErrorCode::NotFound,
                        u"The secret does not contain any of the requested keys."_s);

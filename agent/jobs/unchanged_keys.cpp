@@ -43,7 +43,7 @@ std::optional<QStringList> unchangedKeysOf(const JobTools &tools, const Work &wo
     for (const NewValue &value : values) {
         if (value.asIn)
             continue;
-        if (bundle->holds(value.key, value.bytes)) {
+        if (bundle->holds(value.key, value.bytes, value.type)) {
             keys.append(value.key);
         } else if (isWhole) {
             for (const Bundle::Value &held : bundle->values({value.key}))

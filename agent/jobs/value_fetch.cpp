@@ -64,7 +64,8 @@ Result<NewValue> openWrap(const JobTools &tools, const api::WrapOfKey &wanted,
     if (crypto::sha256(value->span()).toHex() != wrap->contentHash)
         return failure(ErrorCode::InvalidValue, u"The value does not match its checksum."_s);
     return NewValue{.key = wrap->keyName.isEmpty() ? wanted.key : wrap->keyName,
-                    .bytes = std::move(*value)};
+                    .bytes = std::move(*value),
+                    .type = wanted.type};
 }
 
 Result<std::vector<NewValue>> fetchAndOpen(const JobTools &tools, const ParsedJob &job,

@@ -128,7 +128,10 @@ private:
     [[nodiscard]] Result<ParsedJob> equivalentUnlockedJob() const
     {
         const api::AccessRequest wanted = lock::requestOf(m_order);
-        const auto wraps = m_job.payload.wraps.value_or(std::vector<api::WrapOfKey>());
+        auto wraps = m_job.payload.wraps.value_or(std::vector<api::WrapOfKey>());
+        // Orders don't specify types, so any type here would be the server's choice.
+        for (api::WrapOfKey &wrap : wraps)
+            wrap.type.reset();
         if (std::ssize(wraps) != m_order.set.size())
             return notInLock(
                 u"The number of values sent by the server (%1) does not match the order (%2)."_s

@@ -1,7 +1,10 @@
 #include "agent/providers/bundle.h"
 
 #include "shared/api/store_rules.h"
+#include "shared/api/typed_value.h"
+#include "shared/codec/json_reader.h"
 #include "shared/core/base64_text.h"
+#include "shared/core/wording.h"
 
 #include <algorithm>
 #include <map>
@@ -13,6 +16,7 @@
 namespace sb::agent {
 
 using namespace Qt::StringLiterals;
+using api::ValueType;
 using core::ErrorCode;
 using core::failure;
 using core::Result;
@@ -27,45 +31,35 @@ template <typename Members> auto memberNamed(Members &members, const QString &na
                         [&](const codec::ObjectMember &member) { return member.name == name; });
 }
 
-/// Compares two values. Strings are equal regardless of how they are escaped.
-bool isSameValue(const codec::ObjectMember &one, const codec::ObjectMember &other)
+ValueType typeOf(const codec::ObjectMember &member)
 {
-    return one.text && other.text ? one.text->equals(*other.text) : one.json.equals(other.json);
+    return api::typeOfJson(member.json.view());
 }
 
-/// Returns the first character of a JSON value, which identifies its type. All numbers map to `0`,
-/// and both booleans to `t`.
-char typeOf(std::string_view json)
+/// Compares two values, ignoring the order of fields and how numbers are spelled.
+bool isEquivalent(const codec::JsonNode &one, const codec::JsonNode &other)
 {
-    const char first = json.front();
-    if (first == '-' || (first >= '0' && first <= '9'))
-        return '0';
-    return first == 'f' ? 't' : first;
-}
-
-/// Parses `text` as a JSON value of the same type as `like`. Returns nullopt if it isn't one, such
-/// as 007 for a number. Extra whitespace is only accepted for objects and arrays.
-std::optional<SecretBytes> valueLike(const SecretBytes &like, const SecretBytes &text)
-{
-    constexpr std::string_view begin = "{\"v\":";
-    SecretBytes object(begin.size() + text.size() + 1);
-    unsigned char *end = std::copy(begin.begin(), begin.end(), object.data());
-    end = std::copy(text.span().begin(), text.span().end(), end);
-    *end = '}';
-    auto members = codec::membersOf(viewOf(object));
-    if (!members || members->size() != 1)
-        return std::nullopt;
-    SecretBytes &json = members->front().json;
-    const char type = typeOf(json.view());
-    const bool isSame = type == '{' || type == '[' || json.equals(text);
-    return isSame && type == typeOf(like.view()) ? std::optional(std::move(json)) : std::nullopt;
+    if (one.isObject() && other.isObject())
+        return std::ranges::equal(
+            one.sortedMembers(), other.sortedMembers(), [](const auto &left, const auto &right) {
+                return left.first == right.first && isEquivalent(left.second, right.second);
+            });
+    if (one.isArray() && other.isArray())
+        return std::ranges::equal(one.elements(), other.elements(), isEquivalent);
+    if (one.isString() && other.isString())
+        return one.utf8() == other.utf8();
+    // Qt's copy of any other value is only on the stack.
+    const auto isOnHeap = [](const codec::JsonNode &node) {
+        return node.isObject() || node.isArray() || node.isString();
+    };
+    return !isOnHeap(one) && !isOnHeap(other) && one.toQJson() == other.toQJson();
 }
 
 /// Returns whether the JSON value `before` is an object with a field that `after` lacks. The depth
 /// is limited to `levels`, because each level is parsed again.
 bool losesFields(const SecretBytes &before, const SecretBytes &after, int levels = 16)
 {
-    if (levels == 0 || typeOf(before.view()) != '{')
+    if (levels == 0 || api::typeOfJson(before.view()) != ValueType::Object)
         return false;
     const auto had = codec::membersOf(viewOf(before));
     const auto has = codec::membersOf(viewOf(after));
@@ -114,38 +108,58 @@ SecretBytes Bundle::toJson() const
     return m_form == codec::TextForm{} ? std::move(json) : codec::fileBytesOf(json.view(), m_form);
 }
 
-codec::ObjectMember Bundle::memberFor(const QString &key, const SecretBytes &value,
-                                      const codec::ObjectMember *known) const
+Result<codec::ObjectMember> Bundle::memberFor(const QString &key, const SecretBytes &value,
+                                              Type type) const
 {
     if (m_values == ValueForm::Base64) {
         QByteArray encoded = core::toBase64(viewOf(value));
         return codec::textMember(key, SecretBytes::takeFrom(encoded));
     }
-    if (known && !known->text) {
-        if (auto json = valueLike(known->json, value))
-            return {.name = key, .json = std::move(*json)};
-    }
-    return codec::textMember(key, value);
+    if (const QString fault = api::validateJsonValue(key, value); !fault.isEmpty())
+        return failure(ErrorCode::InvalidValue, fault);
+    const auto known = memberNamed(m_members, key);
+    const ValueType wanted =
+        type.value_or(known == m_members.end() ? ValueType::String : typeOf(*known));
+    if (api::isString(wanted))
+        return codec::textMember(key, value);
+    if (auto json = api::nonStringJson(value); json && api::typeOfJson(json->view()) == wanted)
+        return codec::ObjectMember{.name = key, .json = std::move(*json)};
+    if (!type)
+        return codec::textMember(key, value);
+    return failure(ErrorCode::InvalidValue,
+                   u"The value for %1 does not match its type."_s.arg(core::quoted(key)));
 }
 
-Result<Bundle::Change> Bundle::set(const QString &key, const SecretBytes &value)
+bool Bundle::isSameValue(const codec::ObjectMember &one, const codec::ObjectMember &other) const
 {
-    const QString fault =
-        m_values == ValueForm::Text ? api::validateJsonValue(key, value) : QString();
-    if (!fault.isEmpty())
-        return failure(ErrorCode::InvalidValue, fault);
-    if (holds(key, value))
-        return Change::None;
-    const auto known = memberNamed(m_members, key);
-    codec::ObjectMember member =
-        memberFor(key, value, known == m_members.end() ? nullptr : &*known);
-    const bool isRetyped =
-        known != m_members.end() && !known->text && member.text && known->json.view() != "null";
-    const bool hasLost = known != m_members.end() && losesFields(known->json, member.json);
-    put(std::move(member));
-    if (isRetyped)
-        return Change::MadeText;
-    return hasLost ? Change::LostFields : Change::Made;
+    // Strings are equal regardless of how they are escaped.
+    if (one.text && other.text)
+        return one.text->equals(*other.text);
+    if (one.json.equals(other.json))
+        return true;
+    if (m_values != ValueForm::Reencoded)
+        return false;
+    const auto left = codec::JsonDocument::parse(viewOf(one.json));
+    const auto right = codec::JsonDocument::parse(viewOf(other.json));
+    return left && right && isEquivalent(left->root(), right->root());
+}
+
+Result<Bundle::Change> Bundle::set(const QString &key, const SecretBytes &value, Type type)
+{
+    auto member = memberFor(key, value, type);
+    if (!member)
+        return failure(member);
+    Change change = Change::Made;
+    if (const auto known = memberNamed(m_members, key); known != m_members.end()) {
+        if (isSameValue(*known, *member))
+            return Change::None;
+        if (typeOf(*known) != typeOf(*member) && typeOf(*known) != ValueType::Null)
+            change = type ? Change::Retyped : Change::MadeText;
+        else if (losesFields(known->json, member->json))
+            change = Change::LostFields;
+    }
+    put(std::move(*member));
+    return change;
 }
 
 void Bundle::put(codec::ObjectMember member)
@@ -171,7 +185,7 @@ Result<Bundle::Change> Bundle::setAsIn(const Bundle &other, const QString &key)
         m_members.erase(known);
         return Change::Made;
     }
-    if (m_values != other.m_values)
+    if ((m_values == ValueForm::Base64) != (other.m_values == ValueForm::Base64))
         return set(key, other.bytesOf(*wanted));
     put({.name = key,
          .json = wanted->json.clone(),
@@ -185,19 +199,16 @@ bool Bundle::holdsAsIn(const Bundle &other, const QString &key) const
     const auto wanted = memberNamed(other.m_members, key);
     if (wanted == other.m_members.end())
         return known == m_members.end();
-    if (m_values != other.m_values)
+    if ((m_values == ValueForm::Base64) != (other.m_values == ValueForm::Base64))
         return holds(key, other.bytesOf(*wanted));
     return known != m_members.end() && isSameValue(*known, *wanted);
 }
 
-bool Bundle::holds(const QString &key, const SecretBytes &value) const
+bool Bundle::holds(const QString &key, const SecretBytes &value, Type type) const
 {
     const auto known = memberNamed(m_members, key);
-    const bool isStorable =
-        m_values == ValueForm::Base64 || api::validateJsonValue(key, value).isEmpty();
-    if (known == m_members.end() || !isStorable)
-        return false;
-    return isSameValue(*known, memberFor(key, value, &*known));
+    const auto member = memberFor(key, value, type);
+    return known != m_members.end() && member && isSameValue(*known, *member);
 }
 
 std::vector<Bundle::Value> Bundle::values(const QStringList &wanted) const
@@ -205,7 +216,8 @@ std::vector<Bundle::Value> Bundle::values(const QStringList &wanted) const
     std::vector<Value> chosen;
     for (const codec::ObjectMember &member : m_members) {
         if (wanted.isEmpty() || wanted.contains(member.name))
-            chosen.push_back({.key = member.name, .bytes = bytesOf(member)});
+            chosen.push_back(
+                {.key = member.name, .bytes = bytesOf(member), .type = typeOf(member)});
     }
     return chosen;
 }

@@ -30,19 +30,27 @@ public:
     enum class Change {
         None,
         Made,
-        /// The key had a different JSON type, and is now a string.
+        /// The key is now a string, because the value doesn't parse as the key's previous type.
         MadeText,
+        /// The key had a different JSON type than the one that was specified.
+        Retyped,
         /// The key held an object, and the new value lacks some of its fields.
         LostFields,
     };
 
-    /// Sets the value of a key. A number, boolean, object, array or null keeps its type if `value`
-    /// parses as that type. Everything else becomes a string. Other keys and the layout are
-    /// preserved. Returns InvalidValue if the bytes are not UTF-8, since JSON can carry those only
-    /// in base64.
-    [[nodiscard]] core::Result<Change> set(const QString &key, const core::SecretBytes &value);
+    using Type = std::optional<api::ValueType>;
+
+    /// Sets the value of a key, with the JSON type `type`. Without one, a number, boolean, object,
+    /// array or null keeps its type if `value` parses as that type, and everything else becomes a
+    /// string. A bundle in base64 has no types. Other keys and the layout are preserved.
+    ///
+    /// Returns InvalidValue if the value isn't of its type, or if the bytes are not UTF-8, since
+    /// JSON can carry those only in base64.
+    [[nodiscard]] core::Result<Change> set(const QString &key, const core::SecretBytes &value,
+                                           Type type = {});
     /// Returns whether the key has this value, so that `set` would change nothing.
-    [[nodiscard]] bool holds(const QString &key, const core::SecretBytes &value) const;
+    [[nodiscard]] bool holds(const QString &key, const core::SecretBytes &value,
+                             Type type = {}) const;
 
     /// Copies the key's value and JSON type from `other`, or removes the key if `other` does not
     /// have it. Can fail like `set` if only one of the two bundles stores its values in base64.
@@ -55,7 +63,7 @@ public:
         QString key = {};
         /// A string as its raw text, any other type as JSON text.
         core::SecretBytes bytes = {};
-        std::optional<api::ValueType> type = {};
+        Type type = {};
     };
 
     /// Returns the existing keys among `wanted`, or all keys if `wanted` is empty, in the bundle's
@@ -68,9 +76,11 @@ public:
     [[nodiscard]] core::SecretBytes toJson() const;
 
 private:
-    /// Returns the member that `set` would store. `known` is the existing member, if any.
-    [[nodiscard]] codec::ObjectMember memberFor(const QString &key, const core::SecretBytes &value,
-                                                const codec::ObjectMember *known) const;
+    /// Returns the member that `set` would store, or its error.
+    [[nodiscard]] core::Result<codec::ObjectMember>
+    memberFor(const QString &key, const core::SecretBytes &value, Type type) const;
+    [[nodiscard]] bool isSameValue(const codec::ObjectMember &one,
+                                   const codec::ObjectMember &other) const;
     /// Replaces the member of the same name, or adds it.
     void put(codec::ObjectMember member);
     [[nodiscard]] core::SecretBytes bytesOf(const codec::ObjectMember &member) const;

@@ -87,7 +87,7 @@ QStringList abilitiesFrom(ObjectReader &reader)
         reported.contains(u"undo"_s))
         accepted << api::anyNamesAbility.toString();
     accepted << u"bases"_s << u"inspect"_s << u"discover_unnamed"_s
-             << api::databaseUsersAbility.toString();
+             << api::databaseUsersAbility.toString() << api::typesAbility.toString();
     for (const QString &ability : reported) {
         if (accepted.contains(ability) && !known.contains(ability))
             known.append(ability);

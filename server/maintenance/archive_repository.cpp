@@ -81,7 +81,7 @@ ArchiveSql sqlOfRequests()
     // up in the archive.
     // Columns added in version 0.6.0 are omitted if the request doesn't use them, so that it still
     // equals its line in a file written by 0.5.0. Newer columns are handled the same way.
-    const QString record = uR"((to_jsonb(x) - 'notification_channels' - CASE
+    const QString record = uR"((to_jsonb(x) - 'notification_channels' - 'value_types' - CASE
             WHEN x.deletes_secret OR x.restores_secret OR x.has_weaker_rule
               OR x.target_version <> '' OR x.target_version_created_at IS NOT NULL THEN ARRAY[]::text[]
             ELSE ARRAY['deletes_secret', 'restores_secret', 'has_weaker_rule', 'target_version', 'target_version_created_at']

@@ -88,11 +88,33 @@ std::optional<api::ValueAsk> askFrom(ObjectReader &outer, const JsonNode &node)
     return ask;
 }
 
+/// Reads `{"value": "587", "type": "number", "copy_of": "…"}`.
+SubmittedValue typedValueFrom(ObjectReader &outer, const QString &name, const JsonNode &node)
+{
+    ObjectReader reader(node);
+    SubmittedValue typed{.keyName = name, .pointer = node.pointer()};
+    reader.ignore({u"value"});
+    if (const JsonNode value = node.member(u"value").value(); value.isString())
+        typed.value = value.toSecret();
+    else
+        reader.fault(value.pointer(), uR"(must be a string, such as "587" for the number 587)"_s);
+    typed.type = api::fromName<api::ValueType>(reader.text(u"type").value_or(QString()));
+    if (!typed.type)
+        reader.fault(reader.pointerTo(u"type"),
+                     u"must be "_s + core::alternatives(api::allNames<api::ValueType>()));
+    typed.copiedWrapId = reader.uuid(u"copy_of");
+    if (const core::Result<void> read = reader.finish(); !read)
+        api::passOn(outer, read);
+    return typed;
+}
+
 /// Reads an object that was sent in place of a value. `rule` is the error for an unrecognized
 /// object.
 SubmittedValue valueFromObject(ObjectReader &reader, const QString &name, const JsonNode &node,
                                const QString &rule)
 {
+    if (node.member(u"value"))
+        return typedValueFrom(reader, name, node);
     if (node.member(u"remove")) {
         if (!isOnly(node, u"remove"_s))
             reader.fault(node.pointer(), uR"(must be exactly {"remove": true})"_s);
@@ -132,7 +154,7 @@ void readValues(ObjectReader &reader, Submission &submission)
         }
     };
     each(reader.object(u"key_values"),
-         u"must be a string, or an object with “generate” or “remove”"_s,
+         u"must be a string, or an object with “value”, “generate” or “remove”"_s,
          [](const JsonNode &node) { return std::optional(node.toSecret()); });
     each(reader.object(u"key_values_b64"), u"must be a base64-encoded string"_s,
          [](const JsonNode &node) { return core::bytesFromBase64(node.utf8()); });

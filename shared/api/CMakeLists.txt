@@ -26,5 +26,6 @@ sb_add_library(sb_api
         store_rules.cpp
         trust.cpp
         typed_input.cpp
+        typed_value.cpp
         value_json.cpp
     PUBLIC sb_codec sb_core)

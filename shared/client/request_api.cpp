@@ -73,6 +73,15 @@ void writeAsk(JsonWriter &json, const api::ValueAsk &ask)
     json.endObject().endObject();
 }
 
+void writeTyped(JsonWriter &json, const PatchValue &value)
+{
+    json.beginObject().key(u"value").utf8(viewOf(value.value));
+    json.field(u"type", api::toName(value.type.value()));
+    if (value.copiedWrapId)
+        json.field(u"copy_of", core::toText(*value.copiedWrapId));
+    json.endObject();
+}
+
 ApiCall entryCall(const QUuid &id, const QString &keyName, const core::SecretBytes &value,
                   const KeyText &key)
 {
@@ -120,10 +129,13 @@ void writeValues(JsonWriter &json, const std::vector<PatchValue> &values)
             json.key(value.keyName).beginObject().field(u"keep", true).endObject();
         else if (value.isRemoved)
             json.key(value.keyName).beginObject().field(u"remove", true).endObject();
-        else if (isText(value.value))
-            json.key(value.keyName).utf8(viewOf(value.value));
-        else
+        // Binary data can only be a string, so it needs no type.
+        else if (!isText(value.value))
             hasBinary = true;
+        else if (value.type)
+            writeTyped(json.key(value.keyName), value);
+        else
+            json.key(value.keyName).utf8(viewOf(value.value));
     }
     json.endObject();
     if (!hasBinary)

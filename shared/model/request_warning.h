@@ -38,6 +38,9 @@ inline constexpr auto knownWarnings = std::to_array<KnownWarning>({
     {u"no_agent_for_name", u"info",
      u"None of the online agents for this secret support the characters in its name. Upgrade the "
      u"agent."},
+    {u"no_agent_for_types", u"info",
+     u"None of the online agents for this secret can preserve the types of these values. Upgrade "
+     u"the agent."},
     {u"no_undoing_agent", u"info",
      u"None of the online agents for this secret can undo changes. Upgrade the agent."},
     {u"no_deleting_agent", u"info",
@@ -105,6 +108,9 @@ inline constexpr auto knownWarnings = std::to_array<KnownWarning>({
      u"The requested duration is longer than the workflow allows."},
     {u"creates_json", u"warning",
      u"This creates a JSON object. For a plain value, use the key “value”."},
+    {u"creates_unencrypted", u"warning",
+     u"If this parameter doesn't exist yet, it will be created without encryption, like the one "
+     u"that it's copied from."},
     {u"unseen_secret", u"danger",
      u"No agent has reported this secret. Unless it is new, check the name."},
     {u"similar_key", u"danger", u"A new key looks similar to an existing one. Check the spelling."},

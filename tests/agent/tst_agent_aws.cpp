@@ -59,6 +59,22 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.agent.reset(); }
 
+    void aNumberInTheKeyValueStaysANumberUnlessTheSecretIsPlainText()
+    {
+        const auto write = [&](const QString &name, const QJsonObject &config = {}) {
+            const JobEnd end = m_fixture.endOf(m_fixture.plane.addPatch(
+                u"aws-sm"_s, name, {{.key = u"value"_s, .value = "1.10", .type = u"number"_s}},
+                config));
+            return QByteArray(end.error.toUtf8() + m_aws.content(name));
+        };
+        m_aws.put(u"number-in-json"_s, R"({"value":"1.10"})");
+        m_aws.put(u"number-in-text"_s, "old");
+        QCOMPARE(write(u"number-in-new"_s), R"({"value":1.10})"_ba);
+        QCOMPARE(write(u"number-in-json"_s), R"({"value":1.10})"_ba);
+        QCOMPARE(write(u"number-in-text"_s), "1.10"_ba);
+        QCOMPARE(write(u"number-as-whole"_s, m_whole), "1.10"_ba);
+    }
+
     void jobsWaitUntilAwsProfileHasCredentials()
     {
         const QTemporaryDir folder;

@@ -187,6 +187,30 @@ private Q_SLOTS:
         QCOMPARE(attributesOf(m_db).value(u"KeyId").toString(), u"alias/aws/ssm"_s);
     }
 
+    void anUnencryptedTypeAppliesOnlyToANewParameter()
+    {
+        m_fixture->variables[u"SB_AWS_PARAMS_KMS_KEY"_s] = u"alias/new"_s;
+        const auto write = [&](const QString &name, const QByteArray &value, const QString &type) {
+            const JobEnd end = endOf(m_fixture->plane.addPatch(
+                m_type, name, {{.key = u"value"_s, .value = value, .type = type}}));
+            return end.status != u"succeeded"
+                       ? end.error
+                       : QString(attributesOf(name).value(u"Type").toString() +
+                                 (end.note.contains("unencrypted"_L1) ? u" with note"_s : QString()));
+        };
+        const QString plain = u"unencrypted_string"_s;
+        const QString list = u"unencrypted_string_list"_s;
+        QCOMPARE(write(u"/shop/plain"_s, "a", plain), u"String with note"_s);
+        QVERIFY(!m_aws->calls("PutParameter").back().contains(u"KeyId"));
+        QCOMPARE(write(u"/shop/list"_s, "a,b", list), u"StringList with note"_s);
+        QCOMPARE(write(u"/shop/list"_s, "c", plain), u"StringList with note"_s);
+        QCOMPARE(write(m_db, "new", plain), u"SecureString"_s);
+        // Someone else creates the parameter between the agent's read and its write.
+        putBefore("PutParameter", u"/shop/raced"_s, "theirs");
+        QCOMPARE(write(u"/shop/raced"_s, "ours", plain), u"SecureString"_s);
+        QVERIFY(write(u"/shop/odd"_s, "a", u"future"_s).contains("unknown type"_L1));
+    }
+
     void theNoteOfANewParameterNamesTheDefaultKey()
     {
         const QString note = patch(u"/shop/new"_s, "x").note;

@@ -119,6 +119,65 @@ private Q_SLOTS:
         QCOMPARE(*bundle->set(u"K"_s, secretOf(value)), Bundle::Change::None);
     }
 
+    void valuesKeepTheirTypesWhenCopied_data()
+    {
+        QTest::addColumn<QByteArray>("json");
+        for (const char *json :
+             {"false", "587", "1.10", "-12345678901234567890E-2", "null", R"(["a",1.0])",
+              R"({"b":null,"a":{}})", R"("587")", R"("false")", R"("null")", R"("[]")", R"("")"})
+            QTest::newRow(json) << QByteArray(json);
+    }
+
+    void valuesKeepTheirTypesWhenCopied()
+    {
+        QFETCH(const QByteArray, json);
+        const QByteArray wanted = R"({"K":)" + json + '}';
+        const auto values = Bundle::parse(secretOf(wanted))->values({});
+        const auto &[key, bytes, type] = values.front();
+        for (const QByteArray before : {"{}", R"({"K":587})", R"({"K":"587"})", R"({"K":false})",
+                                        R"({"K":null})", R"({"K":[]})"}) {
+            auto bundle = Bundle::parse(secretOf(before));
+            QCOMPARE(bundle->holds(key, bytes, type), before == wanted);
+            QCOMPARE(*bundle->set(key, bytes, type) == Bundle::Change::None, before == wanted);
+            QCOMPARE(textOf(bundle->toJson()), wanted);
+            QVERIFY(bundle->holds(key, bytes, type));
+        }
+    }
+
+    void valueMustMatchItsType()
+    {
+        auto bundle = Bundle::parse(secretOf(R"({"K":"5"})"));
+        const auto number = api::ValueType::Number;
+        for (const char *value : {"canary", "007", "true", R"(5,"x":6)", ""})
+            QVERIFY(!bundle->set(u"K"_s, secretOf(value), number)
+                         .error()
+                         .message.contains("canary"_L1));
+        QCOMPARE(*bundle->set(u"K"_s, secretOf("5"), number), Bundle::Change::Retyped);
+
+        Bundle bytes(ValueForm::Base64);
+        QVERIFY(bytes.set(u"K"_s, secretOf("5"), number).has_value());
+        QCOMPARE(textOf(bytes.toJson()), R"({"K":"NQ=="})"_ba);
+        QCOMPARE(bytes.values({}).front().type, Bundle::Type(api::ValueType::String));
+    }
+
+    /// After a lost response, the agent has to recognize its own values in what Vault returns.
+    void reencodedValuesAreRecognized()
+    {
+        const SecretBytes content = secretOf(R"({"K":{"a":[1.1,1000],"b":"1","c":true}})");
+        const auto holds = [&](const char *value, ValueForm form = ValueForm::Reencoded) {
+            return Bundle::parse(content, form)
+                ->holds(u"K"_s, secretOf(value), api::ValueType::Object);
+        };
+        const char *written = R"({"c":true,"b":"1","a":[1.10,1E3]})";
+        QVERIFY(holds(written));
+        QVERIFY(!holds(written, ValueForm::Text));
+        for (const char *other :
+             {R"({"a":[1000,1.1],"b":"1","c":true})", R"({"a":[1.1,1000],"b":1,"c":true})",
+              R"({"a":[1.1,1000],"b":"1","c":1})", R"({"a":[1.1,1000],"b":"1","d":true})",
+              R"({"a":[1.1,1000],"b":"1"})"})
+            QVERIFY2(!holds(other), other);
+    }
+
     /// The requester must know, because an application may not accept the text.
     void settingKeyReportsWhenJsonTypeChangesToString()
     {

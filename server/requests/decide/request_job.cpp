@@ -1,6 +1,7 @@
 #include "server/requests/decide/request_job.h"
 
 #include "server/platform/common/scope_match.h"
+#include "server/requests/unencrypted_type.h"
 #include "server/requests/values/database_user_rules.h"
 #include "shared/api/literal_names.h"
 
@@ -19,6 +20,8 @@ QString textOf(const QUuid &id)
 void addChange(api::JobPayload &payload, const AccessRequest &request, const JobInputs &inputs)
 {
     payload.wraps = inputs.wraps;
+    for (api::WrapOfKey &wrap : *payload.wraps)
+        wrap.type = api::fromName<api::ValueType>(request.valueTypes.value(wrap.key).toString());
     if (request.deletesOrRestores()) {
         (request.deletesSecret ? payload.toDelete : payload.toRestore) =
             api::DeletedVersion{.version = request.targetVersion,
@@ -93,6 +96,21 @@ std::optional<QString> abilityFor(const AccessRequest &request, const api::JobPa
     return payload.removedKeys.isEmpty() ? std::nullopt : std::optional(u"remove"_s);
 }
 
+/// Returns the space-separated abilities that an agent needs for the job.
+std::optional<QString> abilitiesFor(const AccessRequest &request, const api::JobPayload &payload)
+{
+    QStringList abilities;
+    if (const auto ability = abilityFor(request, payload))
+        abilities.append(*ability);
+    if (!request.valueTypes.isEmpty())
+        abilities.append(api::typesAbility.toString());
+    // Approvers aren't warned if the parameter exists. Should it disappear, the server can only
+    // stop an agent that records its writes.
+    if (unencryptedTypeOf(request))
+        abilities.append(u"versions"_s);
+    return abilities.isEmpty() ? std::nullopt : std::optional(abilities.join(u' '));
+}
+
 } // namespace
 
 RequestJob jobFor(const AccessRequest &request, const JobInputs &inputs, const QUuid &jobId)
@@ -109,7 +127,7 @@ RequestJob jobFor(const AccessRequest &request, const JobInputs &inputs, const Q
         .correlationId = request.id,
         .generates = !payload.generatedValues.isEmpty(),
     }};
-    job.requiredAbility = abilityFor(request, payload);
+    job.requiredAbility = abilitiesFor(request, payload);
     if (request.clusterName)
         job.agentScope.insert(u"cluster_name"_s, *request.clusterName);
     if (request.isSigned()) {

@@ -4,6 +4,7 @@
 #include "server/platform/common/sentence_text.h"
 #include "server/requests/decide/approval_rules.h"
 #include "server/requests/decide/emergency_rules.h"
+#include "server/requests/unencrypted_type.h"
 #include "shared/api/change_text.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/store_rules.h"
@@ -270,6 +271,14 @@ bool isKnownAsText(const SecretFacts &facts, KeyVisibility visibility)
 {
     return visibility != KeyVisibility::Result && facts.knownAt && !facts.isAbsent &&
            !facts.isBinary;
+}
+
+bool mayCreateUnencrypted(const api::AccessRequest &request, const SecretFacts &facts,
+                          KeyVisibility visibility)
+{
+    const bool isKnownToExist =
+        visibility != KeyVisibility::Result && facts.knownAt && !facts.isAbsent;
+    return unencryptedTypeOf(request) && !isKnownToExist;
 }
 
 std::optional<KeyChanges> expectedChanges(const api::AccessRequest &request,

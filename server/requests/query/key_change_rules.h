@@ -33,6 +33,12 @@ bool lacksKeysToDecide(const api::AccessRequest &request, const SecretFacts &fac
 /// allowed to know.
 bool isKnownAsText(const SecretFacts &facts, KeyVisibility visibility);
 
+/// Returns whether the change may create an unencrypted parameter, as far as the reader knows. It
+/// never does if the parameter was known to exist after its submission: if the parameter is gone by
+/// then, the job fails (see requests::approveAtQuorum).
+[[nodiscard]] bool mayCreateUnencrypted(const api::AccessRequest &request, const SecretFacts &facts,
+                                        KeyVisibility visibility);
+
 /// Whether the request reads or sets the key `value` and nothing else.
 bool targetsOnlyValue(const api::AccessRequest &request);
 

@@ -101,6 +101,18 @@ QString codeOfMissingAbility(const api::AccessRequest &request)
     return request.undoesId ? u"no_undoing_agent"_s : u"no_removing_agent"_s;
 }
 
+void warnOfMissingAbilities(api::AccessRequest &request, const storage::RequestWarnings &found)
+{
+    if (!found.hasLiveAgent)
+        return;
+    if (!found.hasGeneratingAgent && !request.generatedValues.isEmpty())
+        domain::addWarning(request, u"no_generating_agent"_s);
+    if (!found.hasAgentForTypes && !request.valueTypes.isEmpty())
+        domain::addWarning(request, u"no_agent_for_types"_s);
+    if (found.lacksAbleAgent)
+        domain::addWarning(request, codeOfMissingAbility(request));
+}
+
 /// Loads what the summaries of listed requests depend on, and calls `visit` with each request and
 /// its most complete version.
 template <typename Visit>
@@ -585,9 +597,7 @@ void RequestQuery::addWarnings(storage::OpenedRequest &opened, domain::KeyVisibi
     warn(!found.hasLiveAgent, u"no_live_agent"_s);
     warn(found.isUnserved, u"no_agent_for_store"_s);
     warn(found.isHeldUp, u"earlier_change_waits"_s);
-    warn(found.hasLiveAgent && !found.hasGeneratingAgent && !request.generatedValues.isEmpty(),
-         u"no_generating_agent"_s);
-    warn(found.hasLiveAgent && found.lacksAbleAgent, codeOfMissingAbility(request));
+    warnOfMissingAbilities(request, found);
     const bool overwrites = request.overwriteNewer.value_or(false) && !found.isWrittenAfterUndo;
     warn(overwrites || found.isChangedSince, overwrites ? u"changed_since"_s : u"undo_may_fail"_s);
     warn(!opened.isRequesterEnabled, u"requester_disabled"_s);
@@ -614,6 +624,7 @@ void RequestQuery::addWarnings(storage::OpenedRequest &opened, domain::KeyVisibi
         request.keyChanges = domain::expectedChangesOfUndo(request);
     warn(found.hasBinaryValue && domain::isKnownAsText(found.secret, visibility),
          u"binary_for_text"_s);
+    warn(domain::mayCreateUnencrypted(request, found.secret, visibility), u"creates_unencrypted"_s);
     warn(request.isPending() && found.isAskedTwice, u"asked_twice"_s);
     warn(request.isPending() && !found.isQuorumReachable && !request.quorum,
          u"quorum_unreachable"_s);

@@ -166,7 +166,7 @@ bool lacksCapableAgent(const api::AccessRequest &request)
 {
     return std::ranges::any_of(
         std::array{"no_generating_agent"_L1, "no_removing_agent"_L1, "no_undoing_agent"_L1,
-                   "no_deleting_agent"_L1, "no_agent_for_name"_L1},
+                   "no_deleting_agent"_L1, "no_agent_for_name"_L1, "no_agent_for_types"_L1},
         [&](QLatin1StringView code) { return request.warnings.contains(code); });
 }
 

@@ -88,7 +88,7 @@ const QString anyInspector = uR"(
 /// The arguments of sb_agents_for for the request `r`.
 const QString agentsWanted = uR"(r.store_id, r.target_provider_type,
     r.status = 'approved' OR r.generated_values <> '{}' OR r.removed_keys <> '[]' OR r.undoes_id IS NOT NULL
-    OR r.deletes_secret OR r.effective_ref ~ '[%?#!\\]')"_s;
+    OR r.value_types <> '{}' OR r.deletes_secret OR r.effective_ref ~ '[%?#!\\]')"_s;
 
 /// SQL columns that only call their function for the requests that need it. For example, no value
 /// of a pending request can have been used yet. %1 is the expression for the agents, and %2 for the
@@ -268,6 +268,7 @@ RequestWarnings request_warnings::from(const Row &row, const api::AccessRequest 
                           .jobNote = job["note"_L1].toString(),
                           .hasBinaryValue = row.flag("binary_value"_L1),
                           .hasGeneratingAgent = agents["generate"_L1].toBool(),
+                          .hasAgentForTypes = agents[api::typesAbility].toBool(),
                           .lacksAbleAgent = !ability.isEmpty() && !agents[ability].toBool(),
                           .isChangedSince = row.flag("changed_since"_L1),
                           .hasRequesterAccess = foreign["requester_has_access"_L1].toBool(),

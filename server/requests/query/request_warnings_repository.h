@@ -70,6 +70,8 @@ struct RequestWarnings
     bool hasBinaryValue = false;
     /// A live agent can generate the random values that the request asks for.
     bool hasGeneratingAgent = false;
+    /// A live agent can write values with the types that the request specifies.
+    bool hasAgentForTypes = false;
     /// The request needs a special ability, such as removing keys or undoing, that no live agent
     /// has.
     bool lacksAbleAgent = false;

@@ -42,6 +42,7 @@ constexpr auto shortWarnings = std::to_array<ShortWarning>({
     {.code = u"replaces_whole_secret", .text = u"all keys"},
     {.code = u"unseen_secret", .text = u"unknown secret"},
     {.code = u"creates_json", .text = u"new JSON object"},
+    {.code = u"creates_unencrypted", .text = u"unencrypted"},
     {.code = u"changed_outside", .text = u"changed outside"},
     {.code = u"changed_since", .text = u"changed since"},
     {.code = u"undo_may_fail", .text = u"changed since"},
@@ -70,6 +71,7 @@ constexpr auto shortWarnings = std::to_array<ShortWarning>({
     {.code = u"no_undoing_agent", .text = u"agent too old"},
     {.code = u"no_deleting_agent", .text = u"agent too old"},
     {.code = u"no_agent_for_name", .text = u"agent too old"},
+    {.code = u"no_agent_for_types", .text = u"agent too old"},
     {.code = u"earlier_change_waits", .text = u"queued"},
 });
 

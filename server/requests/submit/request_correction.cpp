@@ -10,6 +10,7 @@
 #include "server/requests/submit/request_submission.h"
 #include "server/requests/submit/request_values.h"
 #include "server/requests/submit/time_rules.h"
+#include "server/requests/submit/value_types.h"
 #include "server/requests/values/secret_wrap_repository.h"
 #include "shared/core/clock.h"
 #include "shared/core/wording.h"
@@ -146,6 +147,8 @@ Result<AuditEvent> RequestCorrection::withdraw(Transaction &tx, const domain::Ca
                 value.pointer);
         keptKeys.append(value.keyName);
     }
+    if (const auto typed = keepValueTypes(*corrected, correction); !typed)
+        return failure(typed);
     auto metadata = m_stop.end(tx, *corrected, domain::RequestStatus::Cancelled);
     if (!metadata)
         return refusedCorrection(metadata.error(), id);

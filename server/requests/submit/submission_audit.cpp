@@ -1,6 +1,7 @@
 #include "server/requests/submit/submission_audit.h"
 
 #include "server/requests/request_audit.h"
+#include "server/requests/unencrypted_type.h"
 #include "shared/api/store_rules.h"
 #include "shared/core/timestamp_text.h"
 #include "shared/core/uuid_text.h"
@@ -32,6 +33,8 @@ AuditEvent submitEvent(const domain::AccessRequest &request)
         metadata.insert(u"removed_keys"_s, QJsonArray::fromStringList(request.removedKeys));
     if (api::isWholeValue(request.targetProviderConfig))
         metadata.insert(u"whole_value"_s, true);
+    if (const auto type = domain::unencryptedTypeOf(request))
+        metadata.insert(u"unencrypted_type"_s, api::toName(*type));
     if (request.undoesId)
         metadata.insert(u"undoes_id"_s, core::toText(*request.undoesId));
     if (request.isSigned())

@@ -83,8 +83,10 @@ QUuid ScriptedControlPlane::addPatch(const QString &provider, const QString &ref
         const std::scoped_lock lock(m_mutex);
         for (ScriptedWrap &wrap : wraps) {
             const QUuid id = QUuid::createUuid();
-            references.append(
-                QJsonObject{{u"wrap_id"_s, core::toText(id)}, {u"key_name"_s, wrap.key}});
+            QJsonObject reference{{u"wrap_id"_s, core::toText(id)}, {u"key_name"_s, wrap.key}};
+            if (!wrap.type.isEmpty())
+                reference.insert(u"type"_s, wrap.type);
+            references.append(reference);
             keys.append(wrap.key);
             m_wraps[id] = std::move(wrap);
         }

@@ -28,6 +28,8 @@ struct ScriptedWrap
     /// Sends the value unencrypted, with or without an envelope.
     bool isPlain = false;
     bool isSealed = true;
+    /// The type in the job's payload. Empty for none.
+    QString type = {};
 };
 
 struct JobEnd
