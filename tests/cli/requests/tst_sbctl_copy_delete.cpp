@@ -134,15 +134,14 @@ private Q_SLOTS:
     void allKeysAreCopiedWithoutLeakingValues()
     {
         const SbctlRun run = copy(u"shop/db shop/new --yes"_s);
-        VERIFY_MATCH(run.ending(), u"(?s)^0 .*“PORT” looks like a number"_s);
+        VERIFY_MATCH(run.ending(), u"^0 "_s);
+        QVERIFY2(!run.error.contains("PORT”"), run.error.constData());
         const QJsonValue requests = developer(u"request list -o json"_s).json();
         QCOMPARE(requests[0][u"justification"].toString(), u"move (copy from shop/db)"_s);
         QCOMPARE(requests[1][u"justification"].toString(), u"move (copy to shop/new)"_s);
         QCOMPARE(reveals(), u"4"_s);
         carryOutNewest(u"--yes"_s);
-        QJsonObject expected = m_values;
-        expected.insert(u"PORT"_s, u"5432"_s);
-        QCOMPARE(stored(u"shop/new"_s), expected);
+        QCOMPARE(stored(u"shop/new"_s), m_values);
 
         QByteArray written = run.out + run.error + m_fixture->programs.logs();
         QDirIterator files(m_fixture->runtimeDirectory(m_developer), QDir::Files | QDir::Hidden,
@@ -163,7 +162,7 @@ private Q_SLOTS:
     void copyingSelectedKeysLeavesOtherKeysUnchanged()
     {
         VERIFY_MATCH(copy(u"shop/db shop/cache PORT --not-before \"in 2h\" --due 90d"_s).ending(),
-                     u"(?s)^0 .*“PORT” looks like.*If the destination key already has that type"_s);
+                     u"^0 "_s);
         QVERIFY(newest()[u"not_before"].isString() && newest()[u"due_at"].isString());
         QCOMPARE(developer(u"request cancel "_s + newestId()).exitCode, 0);
         VERIFY_MATCH(copy(u"shop/db shop/cache USER --as DB_USER"_s).ending(), u"^0 "_s);

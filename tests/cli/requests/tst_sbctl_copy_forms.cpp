@@ -1,6 +1,6 @@
 // Crosses every form of a value with every pair of store types and every state of the destination.
 // The judge is what an application reads from the store: a value arrives as it was, or sbctl has
-// named its key, or nothing is written.
+// warned that the store can't hold it that way, or nothing is written.
 #include "shared/api/provider_types.h"
 #include "tests/cli/sbctl_fixture.h"
 #include "tests/cli/text_checks.h"
@@ -187,7 +187,8 @@ public:
 
     [[nodiscard]] bool isSecretBinary(const QString &name) const { return m_aws.isBinary(name); }
 
-private:
+    [[nodiscard]] AwsParametersServer &parameterStore() { return m_parameters; }
+
     static QMap<QString, QByteArray> textsOf(const QJsonObject &keys)
     {
         QMap<QString, QByteArray> texts;
@@ -218,6 +219,7 @@ private:
         return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
     }
 
+private:
     QTemporaryDir m_files;
     Kv2Server m_vault;
     AwsSecretsServer m_aws;
@@ -352,6 +354,81 @@ private Q_SLOTS:
         }
     }
 
+    void numbersKeepTheirDigitsUnlessVaultWouldRoundThem()
+    {
+        const Content numbers{u"numbers"_s, R"({"A":1.10,"B":[12345678901234567890,1E3]})"};
+        m_stores->put(u"file"_s, numbers.name, numbers);
+        for (const QString &type : servedTypes()) {
+            const Crossing crossing{u"file"_s, numbers, type, {u"new"_s}};
+            const QString ending = copy(crossing, u"--wait"_s).ending();
+            if (type == u"vault") {
+                VERIFY_MATCH(ending, u"(?s)^[1-9].*“B”.*Vault would round it"_s);
+                continue;
+            }
+            VERIFY_MATCH(ending, u"^0 "_s);
+            if (type == kubernetes)
+                QCOMPARE(m_stores->read(type, crossing.name())[u"A"].toString(), u"1.10"_s);
+            else
+                QCOMPARE(m_stores->bytesOf(type, crossing.name()).trimmed(), numbers.bytes);
+        }
+    }
+
+    void onlyACopyOfAnUnencryptedParameterIsUnencrypted()
+    {
+        AwsParametersServer &store = m_stores->parameterStore();
+        const auto put = [&](const QString &name, const QByteArray &value, const QString &type) {
+            store.put(name, value, {{u"Type"_s, type}});
+        };
+        put(u"/from/plain"_s, "587", u"String"_s);
+        put(u"/from/list"_s, "a,b", u"StringList"_s);
+        put(u"/from/secure"_s, "x", u"SecureString"_s);
+        put(u"/from/exists"_s, "new", u"String"_s);
+        put(u"/to/exists"_s, "old", u"SecureString"_s);
+        put(u"/json"_s, R"({"A":"1","B":2})", u"String"_s);
+        QCOMPARE(admin(u"job discover aws-params --store my-aws-params --wait"_s).exitCode, 0);
+        for (const QString &words : {u"my-aws-params:/from/ my-aws-params:/to/ --all"_s,
+                                     u"my-aws-params:/json my-aws-params:/to/json"_s,
+                                     u"my-aws-params:/from/plain my-aws-params:/to/single"_s,
+                                     u"my-aws-params:/from/list my-vault:list value --as HOSTS"_s})
+            VERIFY_MATCH(admin(u"copy %1 --reason move --yes --wait"_s.arg(words)).ending(),
+                         u"^0 "_s);
+        const auto stored = [&](const QString &name) -> QString {
+            const QJsonObject latest = store.versions(u"/to/"_s + name).at(name == u"exists" ? 1 : 0);
+            return latest[u"Type"].toString() + u' ' + latest[u"Value"].toString();
+        };
+        QCOMPARE(stored(u"plain"_s), u"String 587"_s);
+        QCOMPARE(stored(u"single"_s), u"String 587"_s);
+        QCOMPARE(stored(u"list"_s), u"StringList a,b"_s);
+        QCOMPARE(stored(u"secure"_s), u"SecureString x"_s);
+        QCOMPARE(stored(u"exists"_s), u"SecureString new"_s);
+        QCOMPARE(stored(u"json"_s), uR"(String {"A":"1","B":2})"_s);
+        QCOMPARE(m_stores->read(u"vault"_s, u"list"_s), (QJsonObject{{u"HOSTS"_s, u"a,b"_s}}));
+    }
+
+    void valueWithoutATypeIsOnlyCopiedIfItsTypeIsIrrelevant()
+    {
+        // This is what the server stores for an agent that doesn't report types.
+        const QString database = m_fixture->programs.databaseUrl();
+        runSql(database, "CREATE FUNCTION no_type() RETURNS trigger LANGUAGE plpgsql AS "
+                         "$$ BEGIN NEW.value_type := NULL; RETURN NEW; END $$; "
+                         "CREATE TRIGGER no_type BEFORE INSERT ON secret_wraps "
+                         "FOR EACH ROW EXECUTE FUNCTION no_type()");
+        const auto restore = qScopeGuard([&] { runSql(database, "DROP FUNCTION no_type CASCADE"); });
+        const auto ending = [&](const QString &from, const QString &to, const QString &options) {
+            const Content &source = from == parameters ? sources.at(3) : sources.front();
+            return copy({from, source, to, {u"untyped"_s}}, u"--wait "_s + options).ending();
+        };
+        const QString file = u"file"_s;
+        VERIFY_MATCH(ending(file, file, {}), u"(?s)^6 .*whether “NUMBER” in .* is a string or"_s);
+        VERIFY_MATCH(ending(parameters, parameters, {}), u"(?s)^6 .*is encrypted\\. Upgrade"_s);
+        QVERIFY(m_stores->read(file, u"file-keys-to-file-untyped"_s).isEmpty());
+        VERIFY_MATCH(ending(file, file, u"TEXT EMPTY"_s), u"^0 "_s);
+        VERIFY_MATCH(ending(file, kubernetes, {}), u"^0 "_s);
+        VERIFY_MATCH(ending(kubernetes, file, {}), u"^0 "_s);
+        QCOMPARE(m_stores->read(file, u"kubernetes-keys-to-file-untyped"_s)[u"FLAG"].toString(),
+                 u"false"_s);
+    }
+
     void copyBetweenStoresPreservesValueOrWarns_data()
     {
         QTest::addColumn<int>("at");
@@ -390,10 +467,20 @@ private Q_SLOTS:
                      diagnostics.constData());
             return;
         }
-        for (const QString &key : source.keys())
-            QVERIFY2(after[key] == source[key] || warnsOf(run, key),
-                     qPrintable(key + u": "_s + QString::fromUtf8(diagnostics)));
-        QVERIFY2(!warnsOf(run, u"TEXT"_s) && !warnsOf(run, u"EMPTY"_s), diagnostics.constData());
+        for (const QString &key : source.keys()) {
+            const QByteArray message = key.toUtf8() + ": " + diagnostics;
+            // A single value can turn into the key “value”, and the other way round.
+            if (source.size() == 1) {
+                QVERIFY2(after[key] == source[key] || warnsOf(run, key), message.constData());
+                continue;
+            }
+            const bool becomesText = crossing.to == kubernetes && !source[key].isString();
+            const QJsonValue expected =
+                becomesText ? QJsonValue(QString::fromLatin1(Stores::textsOf(source).value(key)))
+                            : source[key];
+            QVERIFY2(after[key] == expected, message.constData());
+            QVERIFY2(warnsOf(run, key) == becomesText, message.constData());
+        }
         QVERIFY2(after[u"STAYS"] == before[u"STAYS"] || warnsOf(run, {}), diagnostics.constData());
         if (crossing.from == aws && crossing.to == aws)
             QVERIFY2(m_stores->isSecretBinary(crossing.name()) == crossing.source.isBinary ||

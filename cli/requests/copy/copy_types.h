@@ -1,0 +1,17 @@
+// Carries the type of each value from the source of a copy to its destination.
+#pragma once
+
+#include "cli/requests/copy/copy_checks.h"
+
+namespace sb::cli {
+
+/// Turns a revealed value into the value to write. Ends the command if the source's agent reported
+/// no type, and the result would depend on it.
+[[nodiscard]] client::PatchValue copiedValue(const Copy &copy, client::RevealedValue revealed);
+
+/// Returns warnings about the values that the destination can't store the way the source does. Ends
+/// the command if its agent would refuse a value.
+[[nodiscard]] QStringList conversionWarnings(const Copy &copy,
+                                             const std::vector<client::PatchValue> &values);
+
+} // namespace sb::cli
