@@ -490,7 +490,8 @@ Result<std::vector<ListedSecret>> AzureProvider::list(const ListTarget &target,
                                                .version = version->name,
                                                .updatedAt = azureTime(entry.created),
                                                .expiresAt = azureTime(entry.expires),
-                                               .versionCreatedAt = azureTime(version->created)});
+                                               .versionCreatedAt = azureTime(version->created),
+                                               .isUnreadable = !entry.isEnabled});
             if (!added)
                 return failure(added);
         }

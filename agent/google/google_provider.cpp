@@ -419,16 +419,20 @@ Result<std::optional<ListedSecret>> GoogleProvider::withVersion(ListedSecret sec
         random(), stop, [&] { return describe(secret.secretRef, u"latest"_s, stop); },
         maxPageRetry);
     // The secret has no version yet, which is how Terraform leaves it.
-    if (hasGoogleError(latest, ErrorCode::NotFound))
+    if (hasGoogleError(latest, ErrorCode::NotFound)) {
+        secret.isUnreadable = true;
         return std::optional(std::move(secret));
+    }
     if (hasGoogleError(latest, ErrorCode::Forbidden)) {
         target.leaveOut(secret.secretRef, u"needs secretmanager.versions.get"_s);
         return std::optional<ListedSecret>();
     }
     if (!latest)
         return failure(latest);
-    if (textIn(latest->root(), u"state") == "DESTROYED"_L1)
+    const QString state = textIn(latest->root(), u"state");
+    if (state == "DESTROYED"_L1)
         return std::optional<ListedSecret>();
+    secret.isUnreadable = state == "DISABLED"_L1;
     secret.version = googleIdOf(latest->root());
     secret.updatedAt = googleTimeIn(latest->root(), u"createTime");
     secret.versionCreatedAt = secret.updatedAt;

@@ -85,7 +85,8 @@ QByteArray itemOf(const ListedSecret &secret)
          .createdAt = reportableTime(secret.createdAt),
          .updatedAt = reportableTime(secret.updatedAt),
          .expiresAt = reportableTime(secret.expiresAt),
-         .versionCreatedAt = reportableTime(secret.versionCreatedAt)});
+         .versionCreatedAt = reportableTime(secret.versionCreatedAt),
+         .isUnreadable = secret.isUnreadable});
 }
 
 /// Splits a report into parts that each fit in one request. This is safe because the server marks a

@@ -209,9 +209,12 @@ Result<Bundle> bundleToPatch(const PatchJob &run, const StoredSecret &before)
     // success would claim that a key is gone while it is still in use.
     const auto needsSecret = [](const NewValue &value) { return value.asIn != nullptr; };
     if (!before.exists && std::any_of(run.values.begin(), run.values.end(), needsSecret))
-        return failure(ErrorCode::InvalidValue,
-                       u"The secret does not exist%1, so nothing was changed or created."_s.arg(
-                           placeText(before)));
+        return failure(
+            ErrorCode::InvalidValue,
+            before.isOnlyName
+                ? u"The secret has no value yet, so nothing was changed."_s
+                : u"The secret does not exist%1, so nothing was changed or created."_s.arg(
+                      placeText(before)));
     if (const auto accessible = checkKeysAreAccessible(before, run.work.keys); !accessible)
         return failure(accessible);
     auto bundle = before.exists ? Bundle::parse(before.content, before.values)

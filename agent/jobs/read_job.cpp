@@ -181,6 +181,8 @@ Result<JobResult> readSecret(const JobTools &tools, const ParsedJob &job, JobSta
     const auto stored = readTarget(tools, *work, state, stop);
     if (!stored)
         return explained(u"Could not read the secret."_s, stored.error());
+    if (stored->isOnlyName)
+        return failure(ErrorCode::NotFound, u"The secret exists, but has no value yet."_s);
     if (!stored->exists)
         return failure(ErrorCode::NotFound,
                        stored->place.isEmpty()

@@ -132,6 +132,11 @@ void Session::confirmLogin()
     (void)get(contract::pathOf(contract::routes::me));
 }
 
+const QJsonValue &Session::me()
+{
+    return m_me ? *m_me : m_me.emplace(get(contract::pathOf(contract::routes::me)).value);
+}
+
 ApiResult<JsonResponse> Session::tryGet(const QString &path, const client::Query &query)
 {
     return waitWithRetry<JsonResponse>(

@@ -110,6 +110,8 @@ public:
     /// Like requireLogin(), but also checks that the server accepts the token, so that users don't
     /// type a secret only to learn that their session has ended.
     void confirmLogin();
+    /// Returns the caller's account and permissions, which are only fetched once.
+    [[nodiscard]] const QJsonValue &me();
 
     /// Runs `start(context, callback)` and waits for the result. `start` may run twice.
     template <typename T, typename Start>
@@ -230,6 +232,7 @@ private:
     /// Caches the token from SB_TOKEN_FILE, because the file may be a pipe that can only be read
     /// once.
     core::SecretBytes m_fileToken;
+    std::optional<QJsonValue> m_me;
 };
 
 } // namespace sb::cli

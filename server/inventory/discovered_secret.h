@@ -73,6 +73,7 @@ struct SecretSighting
     std::optional<core::Timestamp> updatedAtSource = {};
     std::optional<core::Timestamp> expiresAtSource = {};
     std::optional<core::Timestamp> versionCreatedAt = {};
+    bool isUnreadable = false;
 
     bool operator==(const SecretSighting &) const = default;
 };

@@ -112,7 +112,7 @@ std::optional<Inspection> discovery_jobs::findInspection(Transaction &tx, const 
     static const QString listAgents = uR"(
         SELECT s.store_id, s.provider_type, nullif(s.cluster_name, '') AS cluster_name, s.kv_mount, s.secret_ref, a.id AS agent_id,
                jsonb_exists(a.abilities, 'any_names') AS takes_any_names, EXISTS (SELECT FROM current_locks) AS has_locks,
-               CASE WHEN s.status = 'present' AND s.key_names IS NOT NULL THEN s.version END AS known_version
+               CASE WHEN s.status = 'present' AND s.key_names IS NOT NULL AND NOT sb_is_unreadable(s) THEN s.version END AS known_version
         FROM secrets s CROSS JOIN LATERAL sb_agents_at(s.store_id, s.provider_type) AS a
         WHERE s.id = ? AND s.store_id IS NOT NULL AND (s.key_names IS NULL OR s.keys_known_at < now() - :recent * interval '1 millisecond')
           AND NOT EXISTS (SELECT FROM sync_jobs j WHERE j.discover_target = 'secret:' || s.id

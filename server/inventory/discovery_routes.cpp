@@ -147,6 +147,7 @@ domain::SecretSighting sightingFrom(const JsonNode &node)
     sighting.updatedAtSource = reader.time(u"updated_at_source");
     sighting.expiresAtSource = reader.time(u"expires_at_source");
     sighting.versionCreatedAt = reader.time(u"version_created_at");
+    sighting.isUnreadable = reader.boolean(u"unreadable").value_or(false);
     orRefuse(reader.finish());
     return sighting;
 }

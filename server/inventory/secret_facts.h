@@ -21,6 +21,8 @@ struct SecretFacts
     std::optional<core::Timestamp> goneAt = {};
     /// True if the secret is absent and the last request that changed it was a delete.
     bool isDeleted = false;
+    /// True if a discovery found that the current version is disabled, or that there is none.
+    bool isUnreadable = false;
     /// True if the secret holds a single value, which has the key `value`.
     bool isOneValue = false;
     /// True if that single value is binary rather than text.

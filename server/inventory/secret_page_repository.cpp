@@ -38,6 +38,7 @@ domain::SecretFacts secretFactsFrom(const QJsonObject &facts)
                              .isAbsent = facts["is_absent"_L1].toBool(),
                              .goneAt = timeOf("gone_at"_L1),
                              .isDeleted = facts["is_deleted"_L1].toBool(),
+                             .isUnreadable = facts["is_unreadable"_L1].toBool(),
                              .isOneValue = facts["form"_L1].toString(u"keys"_s) != "keys"_L1,
                              .isBinary = facts["form"_L1].toString() == "binary"_L1,
                              .jsonError = facts["json_error"_L1].toString(),

@@ -70,8 +70,8 @@ const QString deletedColumn = uR"(
 /// page of secrets.
 const QString secretColumns = u' ' + columnsOf<api::DiscoveredSecret>(u"s"_s) + u',' +
                               secretDateColumns + u", (SELECT"_s + hasWaitingChange +
-                              u") AS change_waits,"_s + deletedColumn +
-                              secret_names::column(u"s.store_id"_s);
+                              u") AS change_waits, sb_is_unreadable(s) AS is_unreadable,"_s +
+                              deletedColumn + secret_names::column(u"s.store_id"_s);
 
 ListedSecret secretFrom(const Row &row, const api::SecretNames &names)
 {
@@ -81,6 +81,8 @@ ListedSecret secretFrom(const Row &row, const api::SecretNames &names)
     secret.isDeleted = row.flag("is_deleted"_L1);
     if (row.flag("change_waits"_L1))
         secret.changeWaits = true;
+    if (row.flag("is_unreadable"_L1))
+        secret.unreadable = true;
     return secret;
 }
 

@@ -335,6 +335,8 @@ std::optional<ReportEffect> afterReport(KnownState known, const SecretReport &re
         effect = afterWrite(known, seen, report.patch, now);
     else
         effect.difference = takeObservation(effect.state, seen, now);
+    // A secret without a value is reported as existing, but has no version.
+    effect.wasRead = report.kind == Kind::Read && seen.exists && !seen.version.isEmpty();
 
     KnownState &state = effect.state;
     if (!keepsKeys)

@@ -194,6 +194,8 @@ struct ReportEffect
     std::optional<SecretDifference> difference = {};
     /// Only set for a write.
     ReplacedDates replaced = {};
+    /// True if an agent read the secret's value, so it's no longer disabled.
+    bool wasRead = false;
 };
 
 /// Applies a report to the known state. Returns nullopt if the report may be older than what the

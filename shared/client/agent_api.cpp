@@ -510,6 +510,8 @@ QByteArray AgentApi::seenSecretJson(const SeenSecret &secret)
     json.beginObject().field(u"secret_ref", secret.secretRef);
     if (!secret.labels.isEmpty())
         json.field(u"labels", secret.labels);
+    if (secret.isUnreadable)
+        json.field(u"unreadable", true);
     json.fieldIfPresent(u"version", secret.version)
         .fieldIfPresent(u"version_created_at", secret.versionCreatedAt, codec::TimeFormat::Tn)
         .fieldIfPresent(u"created_at_source", secret.createdAt, codec::TimeFormat::Tn)

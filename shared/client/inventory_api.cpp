@@ -81,6 +81,14 @@ InventoryApi::InventoryApi(const BrokerClient &broker)
                       return ApiCall{.path = contract::pathOf(routes::secretNames) +
                                              queryText({{names::secretName, name}})};
                   }),
+      resolveNames(broker,
+                   [](const QStringList &secretNames) {
+                       codec::JsonWriter json;
+                       json.beginObject().field(u"secret_names", secretNames).endObject();
+                       return ApiCall{.method = "POST",
+                                      .path = contract::pathOf(routes::secretNames),
+                                      .body = json.take()};
+                   }),
       details(broker, callAt(routes::secretDetails)),
       refresh(broker, callAt(routes::secretRefresh, "POST")),
       history(broker,

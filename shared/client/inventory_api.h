@@ -66,6 +66,8 @@ public:
     /// Resolves a typed name to a secret. If there is a lock file, verify the response with
     /// lock::typedSecretsOf.
     const Method<api::ResolvedSecret, QString> resolveName;
+    /// Resolves up to api::maxSetSize names, in their order. Requires the permission to request.
+    const Method<Page<api::ResolvedSecret>, QStringList> resolveNames;
     const Method<api::SecretDetails, QUuid> details;
     /// Like `details`, but also asks an agent for the keys.
     const Method<api::SecretDetails, QUuid> refresh;

@@ -101,6 +101,9 @@ inline constexpr auto knownWarnings = std::to_array<KnownWarning>({
      u"An earlier request deleted this secret, so this read will fail unless the secret is "
      u"restored or recreated. To find out how to request an undo, see the secret's page or run "
      u"“sbctl show”."},
+    {u"unreadable_secret", u"danger",
+     u"The secret was disabled or had no value when an agent last checked. This read will fail "
+     u"unless that has changed."},
     {u"cannot_delete", u"danger", u"This secret cannot be deleted through Secret Broker."},
     {u"replaces_whole_secret", u"warning",
      u"This request replaces the whole secret. None of its existing keys will be kept."},

@@ -245,6 +245,18 @@ class Keys(LockedTest):
                 self.check(site.attempt(person, f"{line} --reason no"), 1, "is locked")
         self.assertEqual(site.sent("/requests") + site.sent("/read") + site.sent("/signed"), [])
 
+    def test_a_locked_secret_is_refused_by_run_all_and_in_a_set(self):
+        for name in ("prod/all", "dev/all"):
+            site.write_secret(name, {"A": "1"})
+        site.sbctl("admin", "job", "discover", "file", "--wait")
+        for person in ("developer", "admin"):
+            with self.subTest(person=person):
+                self.check(site.attempt(person, "run --secret prod/all --all --reason no -- true"), 125, "It's locked")
+                run = site.attempt(person, "change dev/all --generate A --secret prod/all --value-stdin A --reason no", CANARY)
+                self.check_canary_is_unseen()
+                self.check(run, 1, "is locked")
+        self.assertEqual(site.sent("/request-sets") + site.sent("/read") + site.sent("/signed"), [])
+
     def test_without_the_lock_file_a_script_sends_no_value(self):
         earlier = site.sbctl_json("admin", *"request patch file dev/db --generate A --justification no".split())
         for line in ("patch file prod/db", "patch file dev/db --also prod/db", f"correct {earlier['id']} --secret prod/db"):

@@ -76,6 +76,7 @@ def sets(stage):
                 for who in (scene.approver.headers, stage.admin):
                     stage.api(f"GET requests?{query}&fold_sets=true&with_summary=true{page}", who=who)
 
+    stage.api("POST secret-names", {"secret_names": [change["target_secret_ref"] for change in changes]}, developer)
     stage.api("POST request-sets/check", {"type": "patch", "requests": changes}, developer)
     ids = submit_set()
     stage.api(f"POST requests/{ids[0]}/redact", {"part": "justification"})

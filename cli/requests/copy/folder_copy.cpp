@@ -5,6 +5,7 @@
 #include "cli/requests/copy/copy_checks.h"
 #include "cli/requests/read/read_submission.h"
 #include "cli/requests/read/value_reveal.h"
+#include "cli/requests/submit/set_batches.h"
 #include "cli/requests/submit/set_checks.h"
 #include "cli/requests/submit/set_submission.h"
 #include "cli/requests/submit/value_warnings.h"
@@ -28,7 +29,7 @@ QStringList keysToCopy(Session &session, const Invocation &given, const Folder &
             core::quoted(source.name))));
     if (given.has(copyAs) && (keys.size() != 1 || given.value(copyAs).isEmpty()))
         stop(copyAs + u" requires exactly one key and a new name for it."_s);
-    return keys.isEmpty() ? allKeysIn(source) : keys;
+    return keys.isEmpty() ? allKeysIn(session, source) : keys;
 }
 
 class FolderCopy
@@ -53,9 +54,11 @@ public:
             checkSide({m_sources[at]});
             checkSide({m_destinations[at]});
         }
-        checkFitsOneSet(m_sources);
-        checkFitsOneSet(m_destinations);
-        previewBothSides(deadlineForKeys(session, given, api::RequestType::Patch));
+        checkFitTogether(m_sources);
+        checkFitTogether(m_destinations);
+        previewSources();
+        previewChanges(session, m_destinations,
+                       deadlineForKeys(session, given, api::RequestType::Patch));
         for (std::size_t at = 0; at < m_sources.size(); ++at) {
             const Copy copy = copyAt(at);
             stopAtGoneSecret(session, copy.source.target, copy.source.preview);
@@ -68,6 +71,7 @@ public:
     /// Shows the warnings about both folders, and asks for the reason.
     void confirm()
     {
+        confirmSeveralSets(m_session, m_given, m_destinations);
         Invocation withReason = m_given;
         withReason.options.insert(copyReason, QStringList{m_given.value(copyReason)});
         confirmTargets(m_session, withReason, m_sources, api::RequestType::Read, onlyValueKey);
@@ -125,12 +129,11 @@ private:
         return {m_sources.size(), onlyValueKey};
     }
 
-    void previewBothSides(const QDeadlineTimer &end)
+    void previewSources()
     {
         previewReads(m_session, m_sources, keysOfReads(), QDeadlineTimer());
         for (const RequestTarget &source : m_sources)
             checkSide({source, source.preview.value()});
-        previewChanges(m_session, m_destinations, end);
     }
 
     void requestValues()
@@ -152,19 +155,22 @@ private:
         for (const AwaitedRead &read : m_reads)
             stopAtOutdatedRead(read.current());
         stopAtPastTime(copyAt(0));
-        previewBothSides(QDeadlineTimer());
+        previewSources();
+        checkChanges(m_session, askingAgainForReason(m_given), m_destinations, m_fromText);
         for (std::size_t at = 0; at < m_reads.size(); ++at) {
             Copy copy = copyAt(at);
             checkDirection(m_given, copy, m_reads[at].current().isProduction());
             confirmNewMistakes(m_session, m_given, copy.destination);
         }
-        checkChanges(m_session, askingAgainForReason(m_given), m_destinations, m_fromText);
         // A source may have changed while a prompt was waiting.
-        const api::AccessRequest &first = m_reads.front().current();
-        if (!first.set)
-            return stopAtOutdatedRead(m_session.orStop(fetchRequest(m_session, first.id)));
-        std::ranges::for_each(m_session.orStop(fetchSet(m_session, first)).members,
-                              stopAtOutdatedRead);
+        for (const Batch &batch : batchesOf(m_reads.size())) {
+            const api::AccessRequest &first = m_reads[batch.first].current();
+            if (first.set)
+                std::ranges::for_each(m_session.orStop(fetchSet(m_session, first)).members,
+                                      stopAtOutdatedRead);
+            else
+                stopAtOutdatedRead(m_session.orStop(fetchRequest(m_session, first.id)));
+        }
     }
 
     Session &m_session;

@@ -35,7 +35,7 @@ void checkOptionsForSeveral(const Invocation &given)
     if (given.has(similarFlag) && !given.further.isEmpty())
         stop(u"Specify either one request with --alike, or multiple requests without it."_s);
     if (given.has(wholeSetFlag))
-        stop(u"--set takes a single request, and cannot be combined with --alike."_s);
+        stop(u"--set cannot be combined with --alike."_s);
     if (given.has(orderOption().name))
         stop(u"Requests for locked secrets must be reviewed individually."_s);
     if (given.has(deleteFlag))
@@ -91,6 +91,27 @@ int runDecision(Session &session, const Invocation &given, const DecisionCommand
     return decide(session, given, std::move(decision));
 }
 
+/// Decides each named set in turn, with its own confirmation. Returns the first failure's exit
+/// code.
+int runDecisions(Session &session, const Invocation &given, const DecisionCommand &command)
+{
+    if (!given.has(wholeSetFlag) || given.has(similarFlag) || given.further.isEmpty())
+        return runDecision(session, given, command);
+    if (session.form() == OutputForm::Json)
+        stop(u"With -o json, --set takes a single request."_s);
+    QStringList names = QStringList{given.argument(u"request"_s)} + given.further;
+    names.removeDuplicates();
+    Invocation one = given;
+    one.further.clear();
+    int exitCode = exit_codes::done;
+    for (const QString &name : std::as_const(names)) {
+        one.positionals.insert(u"request"_s, name);
+        if (const int own = runDecision(session, one, command); exitCode == exit_codes::done)
+            exitCode = own;
+    }
+    return exitCode;
+}
+
 Command deciding(const DecisionCommand &command)
 {
     const DecisionAction action = command.action;
@@ -115,7 +136,7 @@ Command deciding(const DecisionCommand &command)
             .examples =
                 {u"sbctl request %1 d68d11b5 %2"_s.arg(command.word, command.example).trimmed()},
             .run = [command](Session &session, const Invocation &given) {
-                return runDecision(session, given, command);
+                return runDecisions(session, given, command);
             }};
 }
 
@@ -124,10 +145,11 @@ Command forSeveralRequests(Command command)
     command.repeatsLast = true;
     command.options.push_back(
         {similarFlag, {}, u"Include the requester's routine changes to the same environment"_s});
-    command.help += u"\n\nTo vote on multiple requests, they must all be in the same set, or from "
-                    u"the same requester and for the same non-production environment. sbctl lists "
-                    u"them and asks for confirmation once. If the server refuses one of the votes, "
-                    u"none is cast."_s;
+    command.help +=
+        u"\n\nTo vote on multiple requests, they must all be in the same set, or from "
+        u"the same requester and for the same non-production environment. sbctl lists "
+        u"them and asks for confirmation once. If the server refuses one of the votes, "
+        u"none is cast. With --set, sbctl instead goes through the requests' sets one at a time."_s;
     command.examples.append(command.examples.first() + u' ' + similarFlag);
     return command;
 }

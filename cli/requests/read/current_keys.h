@@ -5,12 +5,16 @@
 
 namespace sb::cli {
 
-/// Returns all keys of the secret, and waits for an agent if one is looking them up. Ends the
-/// command if the list could be incomplete or out of date.
-[[nodiscard]] QStringList currentKeysOf(Session &session, const RequestTarget &target);
+/// Returns all keys of each secret, and waits for an agent if one is looking them up. Ends the
+/// command if a list could be incomplete or out of date.
+[[nodiscard]] std::vector<QStringList> currentKeysOf(Session &session,
+                                                     const RequestTargets &targets);
 
-/// Ends the command if the secret now has keys other than `requested`. Call this after the read,
-/// which updates the server's list.
-void stopAtNewKeys(Session &session, const RequestTarget &target, const QStringList &requested);
+/// Secrets from which `--all` takes every key, with the keys that are requested.
+using WholeSecrets = std::vector<std::pair<RequestTarget, QStringList>>;
+
+/// Ends the command if a secret now has other keys too. Call this after the reads, which update the
+/// server's lists.
+void stopAtNewKeys(Session &session, const WholeSecrets &secrets);
 
 } // namespace sb::cli

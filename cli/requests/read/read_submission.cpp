@@ -1,5 +1,6 @@
 #include "cli/requests/read/read_submission.h"
 
+#include "cli/requests/submit/set_batches.h"
 #include "cli/requests/submit/set_checks.h"
 #include "cli/requests/submit/set_submission.h"
 #include "shared/api/access_text.h"
@@ -38,13 +39,20 @@ void requestTogether(Session &session, AwaitedReads &reads, const RequestTargets
 {
     if (targets.size() == 1)
         return reads.emplace_back(session, keys.front()).request(targets.front().draft);
-    const VisibleSet set = submitSet(session, targets, setOfReads(targets, keys));
-    for (std::size_t at = 0; at < targets.size(); ++at)
-        reads.emplace_back(session, keys[at]).takeMember(set.members[at]);
-    printSubmittedReads(set);
-    warnOfMembers(set);
-    if (set.state.counts.pending > 0)
-        printHowToApprove(set.members.front());
+    std::vector<VisibleSet> sets;
+    for (const Batch &batch : batchesOf(targets.size())) {
+        const RequestTargets own = batch.of(targets);
+        const VisibleSet &set =
+            sets.emplace_back(submitSet(session, own, setOfReads(own, batch.of(keys))));
+        for (std::size_t at = 0; at < batch.size; ++at)
+            reads.emplace_back(session, keys[batch.first + at]).takeMember(set.members[at]);
+        printSubmittedReads(set);
+    }
+    warnOfMembers(sets);
+    if (sets.size() > 1)
+        printHowToApproveSets(sets, printError);
+    else if (sets.front().state.counts.pending > 0)
+        printHowToApprove(sets.front().members.front());
 }
 
 } // namespace sb::cli

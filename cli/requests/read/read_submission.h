@@ -6,7 +6,8 @@
 namespace sb::cli {
 
 /// Requests a read of each target, using the element of `keys` at the same index, and adds it to
-/// `reads`. Multiple targets are submitted as a set.
+/// `reads`. Multiple targets are submitted as a set, or as several if there are too many. If one
+/// can't be submitted, the earlier ones are already in `reads`, for awaitReads() to withdraw.
 void requestTogether(Session &session, AwaitedReads &reads, const RequestTargets &targets,
                      const std::vector<QStringList> &keys);
 

@@ -69,14 +69,6 @@ void setVariables(OtherProgram &program, const std::vector<RevealedValue> &value
     }
 }
 
-void checkForNewKeys(Session &session, const std::vector<ReadGroup> &groups)
-{
-    for (const ReadGroup &group : groups) {
-        for (const auto &[target, keys] : group.wholeSecrets)
-            stopAtNewKeys(session, target, keys);
-    }
-}
-
 int runWithValues(Session &session, const Invocation &given)
 {
     checkSecretOrRequest(given);
@@ -88,11 +80,11 @@ int runWithValues(Session &session, const Invocation &given)
                          .without = tokenVariables()};
     const auto timeout = timeoutOf(given);
     session.requireLogin();
-    const std::vector<ReadGroup> groups = readsOfRun(session, given);
+    const RunReads wanted = readsOfRun(session, given);
     std::vector<KeysByVariable> variables;
     AwaitedReads reads;
     const auto request = [&] {
-        for (const ReadGroup &group : groups) {
+        for (const ReadGroup &group : wanted.groups) {
             const auto keys =
                 group.variables | std::views::transform(keysIn) | std::ranges::to<std::vector>();
             variables.append_range(group.variables);
@@ -107,7 +99,7 @@ int runWithValues(Session &session, const Invocation &given)
         }
     };
     awaitReads(reads, timeout, u"The command was not started."_s, request,
-               [&] { checkForNewKeys(session, groups); });
+               [&] { stopAtNewKeys(session, wanted.wholeSecrets); });
     for (const AwaitedRead &read : reads)
         warnOfRead(read.current());
     for (const auto values = revealReads(reads);
@@ -156,7 +148,8 @@ std::vector<Command> runCommands()
              u"/shop/prod/ or 'prod-*', each key means one secret, and the requests are "
              u"decided together. A name that is already a valid variable, such as TF_VAR_region, "
              u"is also set as spelled. --all includes subfolders, so db/user becomes "
-             u"DB_USER.\n\nsbctl exits with the command's "
+             u"DB_USER. It skips secrets that are disabled or have no value.\n\nsbctl exits with "
+             u"the command's "
              u"exit code, or 125 if the command was not started. The command can print the "
              u"values, so this does not hide them from the requester."_s,
          .examples =

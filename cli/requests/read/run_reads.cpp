@@ -1,6 +1,5 @@
 #include "cli/requests/read/run_reads.h"
 
-#include "cli/requests/read/current_keys.h"
 #include "cli/requests/read/run_variables.h"
 #include "cli/requests/submit/folder.h"
 #include "cli/requests/submit/named_targets.h"
@@ -10,6 +9,7 @@
 #include "cli/terminal/terminal_text.h"
 #include "cli/terminal/value_lines.h"
 #include "shared/api/provider_types.h"
+#include "shared/contract/limits.h"
 #include "shared/core/system.h"
 #include "shared/core/wording.h"
 
@@ -29,6 +29,10 @@ struct RunSource
     QStringList keys = {};
     QStringList pairs = {};
     std::optional<Folder> folder = {};
+    /// Set unless the source is a folder.
+    std::optional<RequestTarget> secret = {};
+    /// Set if `--all` takes every key of `secret`.
+    std::optional<QStringList> currentKeys = {};
 
     [[nodiscard]] bool hasKeys() const { return !keys.isEmpty() || !pairs.isEmpty(); }
 
@@ -57,6 +61,38 @@ std::vector<RunSource> sourcesOfRun(const Invocation &given)
         (option == runKey ? sources.back().keys : sources.back().pairs).append(value);
     }
     return sources;
+}
+
+/// Finds out what each source refers to. All secrets share their calls.
+void lookUpSources(Session &session, const Invocation &given, std::vector<RunSource> &sources)
+{
+    std::vector<RunSource *> named;
+    QStringList names;
+    for (RunSource &source : sources) {
+        source.folder = findFolder(session, given, source.name);
+        if (source.folder) {
+            // Otherwise, --env couldn't give different names to two secrets that match each other.
+            source.folder->prefersExactNames = true;
+        } else {
+            named.push_back(&source);
+            names.append(source.name);
+        }
+    }
+    const RequestTargets targets = namedTargets(session, given, names);
+    std::vector<RunSource *> whole;
+    RequestTargets wholeTargets;
+    for (std::size_t at = 0; at < named.size(); ++at) {
+        const RequestTarget &target = named[at]->secret.emplace(targets[at]);
+        const api::ProviderType &type = api::factsOf(target.draft.targetProviderType);
+        if (named[at]->wantsAll(given) && !type.impliesValueKey && !type.createsDatabaseUsers) {
+            stopAtInvalidName(session, target.draft);
+            whole.push_back(named[at]);
+            wholeTargets.push_back(target);
+        }
+    }
+    const std::vector<QStringList> keys = currentKeysOf(session, wholeTargets);
+    for (std::size_t at = 0; at < whole.size(); ++at)
+        whole[at]->currentKeys = keys[at];
 }
 
 KeysByVariable variablesAsTyped(const RunSource &source)
@@ -93,7 +129,7 @@ void addUnnamedKeys(KeysByVariable &variables, const RunSource &source, const QS
         stop(problems.join(u'\n'));
 }
 
-KeysByVariable variablesOfFolder(const Invocation &given, const RunSource &source,
+KeysByVariable variablesOfFolder(Session &session, const Invocation &given, const RunSource &source,
                                  Spellings &spellings)
 {
     const Folder &folder = source.folder.value();
@@ -108,9 +144,11 @@ KeysByVariable variablesOfFolder(const Invocation &given, const RunSource &sourc
         variables = orStop(keysOfVariables({}, pairs));
     if (!source.wantsAll(given))
         return variables;
-    QStringList others = allKeysIn(folder);
+    QStringList renamed;
     for (const QString &key : keysIn(variables))
-        others.removeAll(storedKeyOf(folder, key));
+        renamed.append(storedKeyOf(folder, key));
+    QStringList others = allKeysIn(session, folder, renamed);
+    others.removeIf([&](const QString &key) { return renamed.contains(key); });
     addUnnamedKeys(variables, source, others);
     for (const QString &key : std::as_const(others))
         spellings[upperCaseForm(key)] = {key};
@@ -127,7 +165,7 @@ ReadGroup readsOfFolder(Session &session, const Invocation &given, const RunSour
     QStringList keys;
     QStringList secrets;
     ReadGroup group;
-    for (const auto &[name, key] : variablesOfFolder(given, source, spellings)) {
+    for (const auto &[name, key] : variablesOfFolder(session, given, source, spellings)) {
         // Several variables can share one secret.
         const QString secret = storedKeyOf(folder, key);
         if (!secrets.contains(secret)) {
@@ -142,11 +180,11 @@ ReadGroup readsOfFolder(Session &session, const Invocation &given, const RunSour
     return group;
 }
 
-KeysByVariable variablesOfAllKeys(Session &session, const RunSource &source,
-                                  const RequestTarget &target)
+KeysByVariable variablesOfAllKeys(const RunSource &source)
 {
+    const RequestTarget &target = source.secret.value();
     KeysByVariable variables = source.hasKeys() ? variablesAsTyped(source) : KeysByVariable();
-    QStringList others = currentKeysOf(session, target);
+    QStringList others = source.currentKeys.value();
     printError(terminalSafe(u"Keys in %1: %2."_s.arg(target.name, others.join(u", "_s))));
     for (const QString &key : keysIn(variables))
         others.removeAll(key);
@@ -160,13 +198,11 @@ KeysByVariable variablesOfAllKeys(Session &session, const RunSource &source,
 ReadGroup readOfSecret(Session &session, const Invocation &given, const RunSource &source,
                        Spellings &spellings)
 {
-    ReadGroup group{.targets = namedTargets(session, given, QStringList{source.name})};
-    const RequestTarget &target = group.targets.front();
+    const RequestTarget &target = source.secret.value();
+    ReadGroup group{.targets = RequestTargets(1, target)};
     const api::ProviderType &type = api::factsOf(target.draft.targetProviderType);
-    if (source.wantsAll(given) && !type.impliesValueKey && !type.createsDatabaseUsers) {
-        stopAtInvalidName(session, target.draft);
-        group.variables.push_back(variablesOfAllKeys(session, source, target));
-        group.wholeSecrets.emplace_back(target, keysIn(group.variables.front()));
+    if (source.currentKeys) {
+        group.variables.push_back(variablesOfAllKeys(source));
         return group;
     }
     if (source.hasKeys() || !type.impliesValueKey) {
@@ -224,7 +260,6 @@ ReadGroup combinedReads(const std::vector<ReadGroup> &groups)
     ReadGroup all;
     lock::Secrets places;
     for (const ReadGroup &group : groups) {
-        all.wholeSecrets.append_range(group.wholeSecrets);
         for (std::size_t at = 0; at < group.targets.size(); ++at) {
             const api::Location place = lock::typedLocationOf(group.targets[at].draft);
             const auto position =
@@ -236,6 +271,28 @@ ReadGroup combinedReads(const std::vector<ReadGroup> &groups)
             }
             all.variables[position].insert(group.variables[at].begin(), group.variables[at].end());
         }
+    }
+    return all;
+}
+
+/// Moves the keys that don't fit in one request to additional groups, because a set can only have
+/// one request per secret.
+std::vector<ReadGroup> withinKeyLimit(const std::vector<ReadGroup> &groups)
+{
+    std::vector<ReadGroup> all;
+    for (const ReadGroup &group : groups) {
+        std::map<qsizetype, ReadGroup> parts;
+        for (std::size_t at = 0; at < group.targets.size(); ++at) {
+            const QStringList keys = keysIn(group.variables[at]);
+            std::map<qsizetype, KeysByVariable> byPart;
+            for (const auto &[name, key] : group.variables[at])
+                byPart[keys.indexOf(key) / contract::maxKeysOfRequest].emplace(name, key);
+            for (const auto &[part, variables] : byPart) {
+                parts[part].targets.push_back(group.targets[at]);
+                parts[part].variables.push_back(variables);
+            }
+        }
+        all.append_range(parts | std::views::values);
     }
     return all;
 }
@@ -285,7 +342,7 @@ void checkRunOptions(const Invocation &given)
     (void)variablesAsTyped(sources.front());
 }
 
-std::vector<ReadGroup> readsOfRun(Session &session, const Invocation &given)
+RunReads readsOfRun(Session &session, const Invocation &given)
 {
     std::vector<RunSource> sources = sourcesOfRun(given);
     if (!given.has(runSecret)) {
@@ -294,20 +351,21 @@ std::vector<ReadGroup> readsOfRun(Session &session, const Invocation &given)
             only.targets = literalTargets(session, given);
             checkTypedKeys(session, given, only.targets.front(), keysIn(only.variables.front()));
         }
-        return std::vector(1, only);
+        return {.groups = std::vector(1, only)};
     }
+    lookUpSources(session, given, sources);
     std::vector<ReadGroup> groups;
+    WholeSecrets wholeSecrets;
     Spellings spellings;
     bool usesAll = false;
-    for (RunSource &source : sources) {
-        source.folder = findFolder(session, given, source.name);
-        // Otherwise, --env couldn't give different names to two secrets that match each other.
-        if (source.folder)
-            source.folder->prefersExactNames = true;
+    for (const RunSource &source : sources) {
         groups.push_back(
             (source.folder ? readsOfFolder : readOfSecret)(session, given, source, spellings));
-        checkFitsOneSet(groups.back().targets);
-        usesAll |= source.folder ? source.wantsAll(given) : !groups.back().wholeSecrets.empty();
+        checkFitTogether(groups.back().targets);
+        if (source.currentKeys)
+            wholeSecrets.emplace_back(source.secret.value(),
+                                      keysIn(groups.back().variables.front()));
+        usesAll |= source.folder ? source.wantsAll(given) : source.currentKeys.has_value();
     }
     if (given.has(runAll) && !usesAll)
         stop(u"--all needs a folder or a secret with keys, and no --key after it, as in --secret "
@@ -316,10 +374,11 @@ std::vector<ReadGroup> readsOfRun(Session &session, const Invocation &given)
     addSpellings(groups, spellings);
     if (given.has(runTogether)) {
         groups = std::vector(1, combinedReads(groups));
-        checkFitsOneSet(groups.front().targets);
+        checkFitTogether(groups.front().targets);
     }
+    groups = withinKeyLimit(groups);
     confirmReads(session, given, groups);
-    return groups;
+    return {.groups = groups, .wholeSecrets = wholeSecrets};
 }
 
 } // namespace sb::cli

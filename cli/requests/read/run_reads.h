@@ -1,7 +1,7 @@
 // Works out which secrets `sbctl run` reads, and which variables get their values.
 #pragma once
 
-#include "cli/requests/submit/request_targets.h"
+#include "cli/requests/read/current_keys.h"
 
 #include <map>
 
@@ -26,8 +26,12 @@ struct ReadGroup
     RequestTargets targets = {};
     /// One entry per target, or one for the existing request.
     std::vector<KeysByVariable> variables = {};
-    /// The secrets from which `--all` takes every key, with the keys that are requested.
-    std::vector<std::pair<RequestTarget, QStringList>> wholeSecrets = {};
+};
+
+struct RunReads
+{
+    std::vector<ReadGroup> groups = {};
+    WholeSecrets wholeSecrets = {};
 };
 
 /// Ends the command if the options have a mistake that can be detected without the server.
@@ -35,6 +39,6 @@ void checkRunOptions(const Invocation &given);
 
 /// Shows any prompts, and returns the reads to request. Ends the command if a variable can't be
 /// set.
-[[nodiscard]] std::vector<ReadGroup> readsOfRun(Session &session, const Invocation &given);
+[[nodiscard]] RunReads readsOfRun(Session &session, const Invocation &given);
 
 } // namespace sb::cli

@@ -6,8 +6,10 @@
 #include "cli/core/parsed_object.h"
 #include "cli/requests/submit/named_targets.h"
 #include "cli/requests/submit/request_prompt.h"
+#include "cli/requests/submit/set_batches.h"
 #include "cli/requests/submit/set_checks.h"
 #include "cli/requests/submit/typed_keys.h"
+#include "cli/requests/view/key_view.h"
 #include "cli/terminal/local_time.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/provider_types.h"
@@ -18,6 +20,7 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 
 namespace sb::cli {
 
@@ -46,7 +49,7 @@ std::vector<DiscoveredSecret> secretsBelow(Session &session, const QStringList &
     namespace query = contract::query_names;
     namespace routes = contract::routes;
     std::vector<DiscoveredSecret> secrets;
-    if (!mayList(routes::secrets, [&] { return session.get(contract::pathOf(routes::me)).value; }))
+    if (!mayList(routes::secrets, [&] { return session.me(); }))
         return secrets;
     for (const QString &type : types) {
         client::Query filters{{query::provider, type}, {query::status, u"present"_s}};
@@ -120,13 +123,17 @@ bool isLiteralName(Session &session, const Folder &folder, const QStringList &ty
 /// Returns the known secret that matches `key`, or nullptr. Ends the command if several match.
 const DiscoveredSecret *matchOf(const Folder &folder, const QString &key)
 {
-    const auto exact = std::ranges::find(
-        folder.secrets, key, [&](const DiscoveredSecret &secret) { return folder.keyOf(secret); });
-    if (folder.prefersExactNames && exact != folder.secrets.end())
-        return &*exact;
     const QString form = upperCaseForm(key);
+    // Compare lengths first, because this runs for every pair of up to 500 keys and secrets.
+    auto candidates = folder.secrets | std::views::filter([&](const DiscoveredSecret &secret) {
+                          return secret.secretRef.size() == folder.typed.path.size() + form.size();
+                      });
+    const auto exact = std::ranges::find(
+        candidates, key, [&](const DiscoveredSecret &secret) { return folder.keyOf(secret); });
+    if (folder.prefersExactNames && exact != candidates.end())
+        return &*exact;
     const DiscoveredSecret *match = nullptr;
-    for (const DiscoveredSecret &secret : folder.secrets) {
+    for (const DiscoveredSecret &secret : candidates) {
         if (upperCaseForm(folder.keyOf(secret)) != form)
             continue;
         if (match)
@@ -199,6 +206,32 @@ RequestTarget targetIn(Session &session, const Invocation &given, const Folder &
     api::NameParts typed = folder.typed;
     typed.path += spelling;
     return resolvedTarget(session, given, api::writeSecretName(typed), secret);
+}
+
+/// Returns the keys of the secrets that are disabled or have no value. Someone may have changed
+/// that since the last discovery, so an agent checks them again.
+QStringList unreadableKeysIn(Session &session, const Folder &folder, const QStringList &except)
+{
+    QStringList keys;
+    RequestTargets targets;
+    for (const DiscoveredSecret &secret : folder.secrets) {
+        if (!secret.unreadable || except.contains(folder.keyOf(secret)))
+            continue;
+        keys.append(folder.keyOf(secret));
+        api::NameParts typed = folder.typed;
+        typed.path += keys.last();
+        targets.push_back(
+            resolvedTarget(session, {}, api::writeSecretName(typed), resolvedFromList(secret)));
+    }
+    previewReads(session, targets,
+                 std::vector(targets.size(), QStringList{api::valueKey.toString()}),
+                 QDeadlineTimer(maxWaitForKeys));
+    QStringList unreadable;
+    for (std::size_t at = 0; at < targets.size(); ++at) {
+        if (targets[at].preview.value().warnings.contains("unreadable_secret"_L1))
+            unreadable.append(keys[static_cast<qsizetype>(at)]);
+    }
+    return unreadable;
 }
 
 QString knownKeysText(const Folder &folder)
@@ -341,7 +374,7 @@ QStringList keyArgumentsIn(Session &session, const Folder &folder, const Invocat
     return words;
 }
 
-QStringList allKeysIn(const Folder &folder)
+QStringList allKeysIn(Session &session, const Folder &folder, const QStringList &named)
 {
     const QString name = core::quoted(folder.name);
     if (!folder.isVisible)
@@ -351,15 +384,24 @@ QStringList allKeysIn(const Folder &folder)
              exit_codes::forbidden);
     if (folder.secrets.empty())
         stop(terminalSafe(u"There are no known secrets in %1."_s.arg(name)), exit_codes::notFound);
-    checkSetSize(std::ssize(folder.secrets));
+    checkSecretCount(std::ssize(folder.secrets));
+    const QStringList skipped = unreadableKeysIn(session, folder, named);
     QStringList keys;
-    for (const DiscoveredSecret &secret : folder.secrets)
-        keys.append(folder.keyOf(secret));
+    for (const DiscoveredSecret &secret : folder.secrets) {
+        if (!skipped.contains(folder.keyOf(secret)))
+            keys.append(folder.keyOf(secret));
+    }
+    if (keys.isEmpty())
+        stop(terminalSafe(u"Every secret in %1 is disabled or has no value."_s.arg(name)),
+             exit_codes::notFound);
     // Requests also update `lastSeenAt`, so use the oldest value, which is the one set by a
     // discovery.
     const core::Timestamp discovered =
         std::ranges::min_element(folder.secrets, {}, &DiscoveredSecret::lastSeenAt)->lastSeenAt;
     printError(terminalSafe(u"Secrets in %1: %2."_s.arg(folder.name, keys.join(u", "_s))));
+    if (!skipped.isEmpty())
+        printError(terminalSafe(
+            u"Skipped (disabled or without a value): %1."_s.arg(skipped.join(u", "_s))));
     printError(u"Last discovery: %1. Secrets created directly in the store since then are not "
                u"included."_s.arg(relativeTime(discovered, core::SystemClock().now())));
     return keys;
@@ -369,7 +411,7 @@ RequestTargets targetsIn(Session &session, const Invocation &given, const Folder
                          const QStringList &keys)
 {
     refuseValuesInKeys(keys, {});
-    checkSetSize(keys.size());
+    checkSecretCount(keys.size());
     stopAtUnsupportedSubfolders(folder, keys);
     std::map<QString, QString> keyBySecret;
     for (const QString &key : keys) {
@@ -384,11 +426,7 @@ RequestTargets targetsIn(Session &session, const Invocation &given, const Folder
                       u"ignored in a folder."_s.arg(core::quoted(other->second),
                                                     core::quoted(key))));
     }
-    // Look up the project once, instead of for every key.
-    Invocation options = given;
-    if (const QString project = given.value(u"--project"_s); !project.isEmpty())
-        options.options.insert(u"--project"_s,
-                               QStringList{lookUpId(session, projectRoutes, project)});
+    const Invocation options = withProjectId(session, given);
     RequestTargets targets;
     std::optional<api::ResolvedSecret> firstUnlisted;
     for (const QString &key : keys)

@@ -54,8 +54,10 @@ struct Folder
                                          const Invocation &given);
 
 /// Returns the keys of all known secrets in the folder, and prints when they were last discovered.
-/// Ends the command if there are none.
-[[nodiscard]] QStringList allKeysIn(const Folder &folder);
+/// Skips and names those without a readable value, unless they're in `named`. Ends the command if
+/// none are left.
+[[nodiscard]] QStringList allKeysIn(Session &session, const Folder &folder,
+                                    const QStringList &named = {});
 
 /// Returns a request for each key, with the options applied. A key that matches no known secret
 /// keeps its spelling. Ends the command if a key matches several secrets, or if two keys refer to

@@ -1,5 +1,6 @@
 #include "cli/requests/submit/folder_change.h"
 
+#include "cli/requests/submit/set_batches.h"
 #include "cli/requests/submit/set_checks.h"
 #include "cli/requests/submit/set_submission.h"
 #include "cli/requests/submit/value_options.h"
@@ -56,7 +57,8 @@ int changeFolder(Session &session, Invocation given, const Folder &folder)
     PatchValues values = valuesFrom(given, destination);
     const QStringList keys = keysOfFolderChange(given, folder, values);
     RequestTargets targets = targetsIn(session, given, folder, keys);
-    checkFitsOneSet(targets);
+    checkFitTogether(targets);
+    confirmSeveralSets(session, given, targets);
     const QStringList wholeKey{api::valueKey.toString()};
     const auto targetOf = [&](const QString &key) -> RequestTarget & {
         return targets[static_cast<std::size_t>(keys.indexOf(key))];

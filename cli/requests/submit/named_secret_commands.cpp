@@ -2,6 +2,7 @@
 
 #include "cli/core/command_groups.h"
 #include "cli/requests/submit/folder_change.h"
+#include "cli/requests/submit/joint_change.h"
 #include "cli/requests/submit/named_targets.h"
 #include "cli/requests/submit/submit_commands.h"
 #include "cli/requests/submit/typed_keys.h"
@@ -64,9 +65,16 @@ void stopAtUnsupportedFolder(const Invocation &typed, const RequestTarget &targe
     const bool isRefusal = namesKeys(typed) && !typed.positionals.contains(u"key"_s);
     stop(
         terminalSafe(
-            u"%1 is a folder. Name a secret in it. sbctl can only change a folder in stores with one value per secret. To change several secrets in this store as a set, use “Decide together” in the browser or console."_s
+            u"%1 is a folder. Name a secret in it. sbctl can only change a folder in stores with one value per secret. To change several secrets in this store as a set, run “sbctl change” with --secret NAME for each additional secret."_s
                 .arg(core::quoted(target.name))),
         isRefusal ? exit_codes::refused : exit_codes::usage);
+}
+
+int changeSecrets(Session &session, const Invocation &given)
+{
+    const std::vector<Invocation> perSecret = optionsPerSecret(given);
+    return perSecret.size() > 1 ? changeTogether(session, given, perSecret)
+                                : changeByName(session, given);
 }
 
 Command changeCommand()
@@ -75,25 +83,35 @@ Command changeCommand()
     for (Option &option : options) {
         if (option.name == "--also"_L1)
             option.valueName = u"NAME"_s;
+        if (option.name == envFile)
+            option.isRepeatable = true;
     }
-    return {.words = {u"change"_s},
-            .positionals = {u"name"_s},
-            .optionalPositionals = {u"key"_s},
-            .repeatsLast = true,
-            .options = std::move(options),
-            .help = u"Request new values for a secret by name\n\nsbctl prompts for the values and "
-                    u"a reason. Once the request is approved, an agent writes the values. Keys "
-                    u"passed as arguments must be known keys in the secret. Use --key for any "
-                    u"others. You can omit the key for a parameter, unless it holds JSON. Values "
-                    u"cannot be passed as arguments.\n\nThe name can also be a folder: "
-                    u"/shop/prod/ in Parameter Store, or 'prod-*' in Azure and Google. Each key "
-                    u"then means one secret in that folder, and nothing is written until all of "
-                    u"them are approved."_s,
-            .examples = {u"sbctl change shop/db PASSWORD"_s,
-                         u"sbctl change eu:shop/db --generate PASSWORD --reason \"rotation\""_s,
-                         u"sbctl change /shop/prod/ DB_USER DB_PASSWORD --reason OPS-1"_s,
-                         u"sbctl change /shop/prod/ --env-file release.env --wait"_s},
-            .run = changeByName};
+    options.push_back(
+        {nextSecretOption, u"NAME"_s,
+         u"Another secret to change in the same set, with the keys specified after this option"_s,
+         true});
+    return {
+        .words = {u"change"_s},
+        .positionals = {u"name"_s},
+        .optionalPositionals = {u"key"_s},
+        .repeatsLast = true,
+        .options = std::move(options),
+        .help =
+            u"Request new values for a secret by name\n\nsbctl prompts for the values and "
+            u"a reason. Once the request is approved, an agent writes the values. Keys "
+            u"passed as arguments must be known keys in the secret. Use --key for any "
+            u"others. You can omit the key for a parameter, unless it holds JSON. Values "
+            u"cannot be passed as arguments.\n\nThe name can also be a folder: "
+            u"/shop/prod/ in Parameter Store, or 'prod-*' in Azure and Google. Each key "
+            u"then means one secret in that folder, and nothing is written until all of "
+            u"them are approved.\n\nTo change other secrets together, add --secret for each "
+            u"additional one. Options such as --key and --generate then apply to the secret before them."_s,
+        .examples = {u"sbctl change shop/db PASSWORD"_s,
+                     u"sbctl change eu:shop/db --generate PASSWORD --reason \"rotation\""_s,
+                     u"sbctl change /shop/prod/ DB_USER DB_PASSWORD --reason OPS-1"_s,
+                     u"sbctl change /shop/prod/ --env-file release.env --wait"_s,
+                     u"sbctl change shop/db --key PASSWORD --secret shop/api --generate TOKEN"_s},
+        .run = changeSecrets};
 }
 
 } // namespace

@@ -1,8 +1,10 @@
 #include "cli/requests/submit/named_targets.h"
 
+#include "cli/core/named_objects.h"
 #include "cli/locks/own_orders.h"
 #include "cli/requests/submit/request_prompt.h"
 #include "cli/requests/submit/secret_choice.h"
+#include "cli/requests/submit/set_batches.h"
 #include "cli/requests/submit/submit_commands.h"
 #include "shared/api/secret_name.h"
 #include "shared/client/inventory_api.h"
@@ -22,18 +24,40 @@ void dropAdviceAboutColon(core::Error &error)
     error.message = error.message.section(u" If the colon is part of the path"_s, 0, 0);
 }
 
-/// Resolves a secret's name on the server. `name` must already include the location from the
-/// options.
-api::ResolvedSecret resolve(Session &session, const Invocation &given, const QString &name)
+template <typename T>
+T resolvedOrStop(Session &session, const Invocation &given, client::ApiResult<T> response)
 {
-    const client::InventoryApi inventory(session.api());
-    auto response = session.tryCall(inventory.resolveName, name);
     if (!response && given.has(u"--store"_s)) {
         client::ApiError refusal = response.error();
         dropAdviceAboutColon(refusal.error);
         throw Stop{session.reportError(refusal)};
     }
     return session.orStop(std::move(response));
+}
+
+/// Resolves a secret's name on the server. `name` must already include the location from the
+/// options.
+api::ResolvedSecret resolve(Session &session, const Invocation &given, const QString &name)
+{
+    return resolvedOrStop(session, given,
+                          session.tryCall(client::InventoryApi(session.api()).resolveName, name));
+}
+
+std::vector<api::ResolvedSecret> resolveAll(Session &session, const Invocation &given,
+                                            const QStringList &names)
+{
+    if (names.size() == 1)
+        return {resolve(session, given, names.first())};
+    const client::InventoryApi inventory(session.api());
+    std::vector<api::ResolvedSecret> secrets;
+    for (const Batch &batch : batchesOf(static_cast<std::size_t>(names.size()))) {
+        const auto page = resolvedOrStop(session, given,
+                                         session.tryCall(inventory.resolveNames, batch.of(names)));
+        if (page.items.size() != batch.size)
+            stop(u"The server did not resolve every name."_s, exit_codes::unavailable);
+        secrets.append_range(page.items);
+    }
+    return secrets;
 }
 
 } // namespace
@@ -56,6 +80,14 @@ QString nameWithPlace(const Invocation &given, const QString &name)
     if (const QString prefix = given.value(u"--kv-prefix"_s); !prefix.isEmpty())
         parts.path.prepend(prefix.endsWith(u'/') ? prefix : QString(prefix + u'/'));
     return parts == typed ? name.trimmed() : api::writeSecretName(parts);
+}
+
+Invocation withProjectId(Session &session, Invocation given)
+{
+    if (const QString project = given.value(u"--project"_s); !project.isEmpty())
+        given.options.insert(u"--project"_s,
+                             QStringList{lookUpId(session, projectRoutes, project)});
+    return given;
 }
 
 RequestTarget resolvedTarget(Session &session, Invocation given, const QString &name,
@@ -93,11 +125,13 @@ RequestTargets namedTargets(Session &session, const Invocation &given,
 {
     session.requireLogin();
     checkMayRequest(session);
+    QStringList names;
+    for (const QString &typed : secretNames)
+        names.append(nameWithPlace(given, typed));
+    const Invocation options = withProjectId(session, given);
     RequestTargets targets;
-    for (const QString &typed : secretNames) {
-        const QString name = nameWithPlace(given, typed);
-        targets.push_back(resolvedTarget(session, given, name, resolve(session, given, name)));
-    }
+    for (const api::ResolvedSecret &secret : resolveAll(session, given, names))
+        targets.push_back(resolvedTarget(session, options, names[std::ssize(targets)], secret));
     return targets;
 }
 

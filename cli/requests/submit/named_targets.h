@@ -10,6 +10,9 @@ namespace sb::cli {
 /// must check the secret's full location.
 [[nodiscard]] QString nameWithPlace(const Invocation &given, const QString &name);
 
+/// Replaces the name in --project with its ID, so that it isn't looked up for every secret.
+[[nodiscard]] Invocation withProjectId(Session &session, Invocation given);
+
 /// Returns a request for the secret that the server resolved `name` to, with the options applied.
 [[nodiscard]] RequestTarget resolvedTarget(Session &session, Invocation given, const QString &name,
                                            const api::ResolvedSecret &secret);

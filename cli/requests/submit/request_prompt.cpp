@@ -288,7 +288,7 @@ private:
 void checkMayRequest(Session &session)
 {
     if (canAsk() && !isForPrograms(session))
-        checkHoldsRequest(session.get(contract::pathOf(contract::routes::me)).value);
+        checkHoldsRequest(session.me());
 }
 
 int askForRequest(Session &session)

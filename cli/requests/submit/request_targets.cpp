@@ -57,9 +57,10 @@ QStringList changeWarnings(const Invocation &given, const RequestTarget &target,
                            const api::RequestPreview &preview, const QStringList &keys,
                            bool isOneOfSeveral, SecretNotes &remarks)
 {
-    const bool removesKeys = given.has(u"--remove"_s);
+    const bool removesKeys =
+        target.ownKeys.isEmpty() ? given.has(u"--remove"_s) : target.removesOwnKeys;
     QStringList warnings = secretWarnings(preview);
-    if (const QString json = newJsonWarning(target, preview, keys);
+    if (const QString json = newJsonWarning(target, preview, keys + target.ownKeys);
         !json.isEmpty() && !removesKeys && !warnings.contains(json))
         warnings.append(json);
     if (target.state == api::SecretState::Present)

@@ -28,6 +28,9 @@ struct RequestTarget
     std::optional<api::OpenEnum<api::SecretState>> state = {};
     /// Whether the user continued despite the warning that no agent has seen the secret.
     bool isAcceptedAsNew = false;
+    /// The keys of a change whose secrets each have their own, and whether it removes any.
+    QStringList ownKeys = {};
+    bool removesOwnKeys = false;
     /// The keys whose values come from --env-file.
     QStringList importedKeys = {};
     /// The likelyMistakes() that confirmTargets() went past.

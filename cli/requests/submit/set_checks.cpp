@@ -2,6 +2,7 @@
 
 #include "cli/locks/own_orders.h"
 #include "cli/locks/signed_requests.h"
+#include "cli/requests/submit/set_batches.h"
 #include "cli/requests/view/key_view.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/provider_types.h"
@@ -20,11 +21,16 @@ using client::SetDraft;
 
 namespace {
 
-std::vector<MemberCheck> checksOf(Session &session, const SetDraft &set)
+std::vector<MemberCheck> checksOf(Session &session, SetDraft all)
 {
-    auto checks = session.orStop(session.tryCall(session.requests().checkSet, set)).members;
-    if (checks.size() != set.members.size())
-        stop(u"The server did not check every request in the set."_s, exit_codes::unavailable);
+    std::vector<MemberCheck> checks;
+    for (const Batch &batch : batchesOf(all.members.size())) {
+        const auto checked =
+            session.orStop(session.tryCall(session.requests().checkSet, batch.takeFrom(all)));
+        if (checked.members.size() != batch.size)
+            stop(u"The server did not check every request in the set."_s, exit_codes::unavailable);
+        checks.append_range(checked.members);
+    }
     return checks;
 }
 
@@ -37,54 +43,54 @@ SetDraft setOfPlaceholders(const RequestTargets &targets, const QString &reasonS
     return set;
 }
 
-/// Sets the targets' previews, and returns whether any of them may soon have other warnings.
-bool takePreviews(RequestTargets &targets, const std::vector<MemberCheck> &checks)
+void takePreview(RequestTarget &target, const MemberCheck &check)
 {
-    bool mayChange = false;
-    for (std::size_t at = 0; at < targets.size(); ++at) {
-        RequestTarget &target = targets[at];
-        const auto &preview =
-            target.preview.emplace(checks[at].preview.value_or(api::RequestPreview()));
-        mayChange |= awaitsKeys(preview, !target.importedKeys.isEmpty());
-        // New secrets in a folder aren't looked up by name, so only the preview says that they're
-        // missing.
-        if (target.state == api::SecretState::Unknown &&
-            (preview.warnings.contains("unseen_secret"_L1) ||
-             preview.warnings.contains("deleted_secret"_L1)))
-            target.state = api::SecretState::Missing;
-    }
-    return mayChange;
+    const auto &preview = target.preview.emplace(check.preview.value_or(api::RequestPreview()));
+    // New secrets in a folder aren't looked up by name, so only the preview says that they're
+    // missing.
+    if (target.state == api::SecretState::Unknown &&
+        (preview.warnings.contains("unseen_secret"_L1) ||
+         preview.warnings.contains("deleted_secret"_L1)))
+        target.state = api::SecretState::Missing;
 }
 
-/// Previews the set until its warnings have settled or `end` has passed. Returns the last checks.
+/// Previews the members, and again those whose warnings may soon change, until there are none or
+/// `end` has passed. Returns the first checks, since only those cover the members together.
 std::vector<MemberCheck> previewSet(Session &session, RequestTargets &targets,
                                     const std::function<SetDraft()> &makeSet,
                                     const QDeadlineTimer &end)
 {
+    auto checks = checkWithoutReason(session, makeSet());
+    for (std::size_t at = 0; at < targets.size(); ++at)
+        takePreview(targets[at], checks[at]);
     // Back off, because each call previews up to 50 secrets.
-    for (auto pause = 250ms;; pause *= 2) {
-        auto checks = checkWithoutReason(session, makeSet());
-        if (!takePreviews(targets, checks) || end.hasExpired())
-            return checks;
+    for (auto pause = 250ms; !end.hasExpired(); pause *= 2) {
+        SetDraft all = makeSet();
+        SetDraft unsettled{.type = all.type};
+        std::vector<RequestTarget *> waiting;
+        for (std::size_t at = 0; at < targets.size(); ++at) {
+            if (awaitsKeys(targets[at].preview.value(), !targets[at].importedKeys.isEmpty())) {
+                unsettled.members.push_back(std::move(all.members[at]));
+                waiting.push_back(&targets[at]);
+            }
+        }
+        if (waiting.empty())
+            break;
         (void)client::pauseFor(std::min(pause, std::chrono::milliseconds(end.remainingTime())), {});
+        const auto later = checkWithoutReason(session, std::move(unsettled));
+        for (std::size_t at = 0; at < waiting.size(); ++at)
+            takePreview(*waiting[at], later[at]);
     }
+    return checks;
 }
 
 } // namespace
 
-void checkSetSize(qsizetype size)
-{
-    if (size > api::maxSetSize)
-        stop(u"You can request up to %1 secrets together, and these are %2. Nothing was "
-             u"requested."_s.arg(api::maxSetSize)
-                 .arg(size));
-}
-
-void checkFitsOneSet(const RequestTargets &targets)
+void checkFitTogether(const RequestTargets &targets)
 {
     if (targets.size() < 2)
         return;
-    checkSetSize(std::ssize(targets));
+    checkSecretCount(std::ssize(targets));
     const RequestTarget &first = targets.front();
     const auto refuse = [&](const RequestTarget &other, const QString &difference) {
         stop(terminalSafe(u"%1 and %2 are in different %3, so they can't be decided together. "
@@ -131,7 +137,7 @@ std::vector<MemberCheck> checkWithoutReason(Session &session, SetDraft set)
     // The reason must stay on this machine until we know that it contains no value.
     for (client::SetMemberDraft &member : set.members)
         member.draft.justification.clear();
-    return checksOf(session, set);
+    return checksOf(session, std::move(set));
 }
 
 void previewReads(Session &session, RequestTargets &targets, const std::vector<QStringList> &keys,
@@ -143,8 +149,13 @@ void previewReads(Session &session, RequestTargets &targets, const std::vector<Q
 
 void previewChanges(Session &session, RequestTargets &targets, const QDeadlineTimer &end)
 {
-    const auto checks = previewSet(
-        session, targets, [&] { return setOfPlaceholders(targets); }, end);
+    previewChanges(session, targets, end, [&] { return setOfPlaceholders(targets); });
+}
+
+void previewChanges(Session &session, RequestTargets &targets, const QDeadlineTimer &end,
+                    const std::function<SetDraft()> &makeSet)
+{
+    const auto checks = previewSet(session, targets, makeSet, end);
     for (std::size_t at = 0; at < targets.size(); ++at) {
         checkHasLock(targets[at].preview.value(), targets[at].draft);
         if (const auto &refusal = checks[at].refusal; refusal && !isAboutReason(*refusal))
@@ -157,6 +168,10 @@ void checkChanges(Session &session, const Invocation &given, RequestTargets &tar
 {
     for (;;) {
         const auto checks = checksOf(session, setOfPlaceholders(targets, reasonSuffix));
+        for (std::size_t at = 0; at < targets.size(); ++at) {
+            takePreview(targets[at], checks[at]);
+            checkHasLock(targets[at].preview.value(), targets[at].draft);
+        }
         const auto refused = std::ranges::find_if(
             checks, [](const MemberCheck &check) { return check.refusal.has_value(); });
         if (refused == checks.end())

@@ -1,14 +1,13 @@
-// Checks a set before it's submitted, with one call for all its members.
+// Checks requests before they're submitted together, with one call per set. A draft here can have
+// any number of members (see set_batches.h).
 #pragma once
 
 #include "cli/requests/submit/request_targets.h"
 
 namespace sb::cli {
 
-/// Ends the command if a set can't have that many members.
-void checkSetSize(qsizetype size);
-/// Ends the command unless the secrets can be in one set. A single target always passes.
-void checkFitsOneSet(const RequestTargets &targets);
+/// Ends the command unless the secrets can be decided together. A single target always passes.
+void checkFitTogether(const RequestTargets &targets);
 
 /// Returns a set with one member per target, without values or keys. `reasonSuffix` is appended to
 /// the reason.
@@ -28,8 +27,11 @@ void previewReads(Session &session, RequestTargets &targets, const std::vector<Q
 /// Like previewReads(), for changes to whole values. Ends the command if the server would refuse
 /// one of them, whatever the reason and the values are.
 void previewChanges(Session &session, RequestTargets &targets, const QDeadlineTimer &end);
+/// Like the above, for the changes that `makeSet` returns, with empty values.
+void previewChanges(Session &session, RequestTargets &targets, const QDeadlineTimer &end,
+                    const std::function<client::SetDraft()> &makeSet);
 /// Ends the command if the server would refuse one of these whole-value changes. If it only rejects
-/// the reason, the user is prompted for another.
+/// the reason, the user is prompted for another. Also updates the targets' previews.
 void checkChanges(Session &session, const Invocation &given, RequestTargets &targets,
                   const QString &reasonSuffix);
 /// Ends the command if the target's store can't hold this value, so that the user learns that

@@ -3,6 +3,7 @@
 #include "cli/locks/own_orders.h"
 #include "cli/locks/plain_question.h"
 #include "cli/locks/signed_requests.h"
+#include "cli/requests/submit/set_batches.h"
 #include "cli/requests/submit/set_checks.h"
 #include "cli/requests/view/key_view.h"
 #include "cli/requests/view/request_view.h"
@@ -15,6 +16,7 @@
 #include "shared/api/request_warnings.h"
 #include "shared/client/call_series.h"
 #include "shared/core/uuid_text.h"
+#include "shared/core/wording.h"
 #include "shared/lock/distrust.h"
 
 #include <algorithm>
@@ -26,6 +28,8 @@ using namespace Qt::StringLiterals;
 using api::AccessRequest;
 
 namespace {
+
+using SubmittedSets = std::vector<VisibleSet>;
 
 client::ApiResult<VisibleSet> trySubmitSet(Session &session, const RequestTargets &targets,
                                            const client::SetDraft &set)
@@ -73,16 +77,82 @@ client::ApiError errorOfMember(client::ApiError refusal, std::size_t index)
         exitCode);
 }
 
-[[noreturn]] void withdrawInterruptedSet(Session &session, const VisibleSet &set)
+std::vector<AccessRequest> membersOfSets(const SubmittedSets &sets)
+{
+    std::vector<AccessRequest> members;
+    for (const VisibleSet &set : sets)
+        members.append_range(set.members);
+    return members;
+}
+
+bool withdrawSet(Session &session, const VisibleSet &set)
 {
     const auto ids =
         set.members | std::views::transform(&AccessRequest::id) | std::ranges::to<std::vector>();
+    return withdrawRequests(session, {ids.begin(), ids.end()}) > 0;
+}
+
+[[noreturn]] void withdrawInterruptedSet(Session &session, const VisibleSet &set)
+{
     stop(
-        (withdrawRequests(session, {ids.begin(), ids.end()}) > 0
+        (withdrawSet(session, set)
              ? u"Interrupted. The set %1 was withdrawn, so nothing will be written."_s
              : u"Interrupted, but the whole set had already been requested. To check it, run: sbctl show %1"_s)
             .arg(shortIdOf(set.state.id)),
         exit_codes::refused);
+}
+
+void withdrawEarlierSets(Session &session, const SubmittedSets &sets)
+{
+    for (const VisibleSet &set : sets)
+        printError((withdrawSet(session, set)
+                        ? u"The set %1 had already been requested, and was withdrawn."_s
+                        : u"The set %1 could not be withdrawn, so its secrets may be written. To "
+                          u"check it, run: sbctl show %1"_s)
+                       .arg(shortIdOf(set.state.id)));
+}
+
+/// Tells approvers that the set is only a part of the change. An empty reason stays empty, so that
+/// the server still notices if one is required.
+client::SetDraft withSetNumber(client::SetDraft set, std::size_t number, std::size_t count)
+{
+    for (client::SetMemberDraft &member : set.members) {
+        if (count > 1 && !member.draft.justification.trimmed().isEmpty())
+            member.draft.justification += u" (set %1 of %2)"_s.arg(number).arg(count);
+    }
+    return set;
+}
+
+/// Submits the changes, or ends the command. Only returns an error if the server refuses a member
+/// of the first set, so that the caller can still try again.
+client::ApiResult<SubmittedSets> trySubmitChanges(Session &session, const RequestTargets &targets,
+                                                  client::SetDraft all)
+{
+    // Ctrl+C during the submission withdraws the sets. After that, it only ends the wait.
+    const Interruption interruption;
+    const std::vector<Batch> batches = batchesOf(targets.size());
+    SubmittedSets sets;
+    try {
+        for (const Batch &batch : batches) {
+            const RequestTargets own = batch.of(targets);
+            auto made = trySubmitSet(
+                session, own, withSetNumber(batch.takeFrom(all), sets.size() + 1, batches.size()));
+            const bool isInterrupted = Interruption::hasCome();
+            if (!made && sets.empty() && !isInterrupted && client::refusedMemberOf(made.error()))
+                return client::apiFailure(made);
+            if (!made)
+                stopAtFailedSet(session, own, made.error());
+            if (isInterrupted && sets.empty())
+                withdrawInterruptedSet(session, *made);
+            sets.push_back(std::move(*made));
+            if (isInterrupted)
+                stop(u"Interrupted."_s, exit_codes::refused);
+        }
+    } catch (const Stop &) {
+        withdrawEarlierSets(session, sets);
+        throw;
+    }
+    return sets;
 }
 
 void printSharedWarnings(const std::vector<AccessRequest> &members)
@@ -95,54 +165,89 @@ void printSharedWarnings(const std::vector<AccessRequest> &members)
     std::ranges::for_each(notes.lines(), print);
 }
 
-void showSetToPerson(const VisibleSet &set, bool suggestsWatch)
+void showSetsToPerson(const SubmittedSets &sets, bool suggestsWatch)
 {
-    const AccessRequest &first = set.members.front();
-    printSubmittedSet(set, print);
-    printSharedWarnings(set.members);
+    const std::vector<AccessRequest> members = membersOfSets(sets);
+    for (const VisibleSet &set : sets)
+        printSubmittedSet(set, print);
+    printSharedWarnings(members);
     // With --wait, the watch prints the state instead.
-    if (suggestsWatch)
-        print(setStateText(set.state));
-    if (first.requiredApprovals > 1 &&
-        std::ranges::count(set.members, first.requiredApprovals,
-                           &AccessRequest::requiredApprovals) == std::ssize(set.members))
-        print(u"Each secret needs %1 approvals."_s.arg(first.requiredApprovals));
-    if (!first.url.isEmpty())
-        print(terminalSafe(first.url));
-    if (set.state.needsApproval > 0)
-        print(u"Ask an approver to run: sbctl approve "_s + shortIdOf(first.id));
-    if (suggestsWatch)
-        print(u"Next: sbctl request watch "_s + shortIdOf(first.id));
+    if (suggestsWatch && sets.size() == 1)
+        print(setStateText(sets.front().state));
+    if (const auto needed = members.front().requiredApprovals;
+        needed > 1 && std::ranges::count(members, needed, &AccessRequest::requiredApprovals) ==
+                          std::ssize(members))
+        print(u"Each secret needs %1 approvals."_s.arg(needed));
+    printHowToApproveSets(sets, print);
+    if (!suggestsWatch)
+        return;
+    for (const VisibleSet &set : sets)
+        print(u"Next: sbctl request watch "_s + shortIdOf(set.state.id));
 }
 
-/// Shows the set to a script. The output is the first request, whose ID is also the set's.
-void showSetToProgram(Session &session, const VisibleSet &set, bool waits)
+/// Prints the set's first request for a script. Its ID is also the set's.
+void showFirstMember(Session &session, const VisibleSet &set)
 {
-    printSubmittedSet(set, printError);
-    warnOfMembers(set);
-    // JSON output must be a single document, so with --wait it only contains the final result.
-    if (waits && session.form() == OutputForm::Json)
-        return;
     // Fetch the request again, because only its details include fields such as `approvals`. Fall
     // back to the response if the server has just become unavailable.
     const AccessRequest &first = set.members.front();
     (void)showRequest(session, fetchRequest(session, first.id).value_or(first));
 }
 
-int finishSet(Session &session, const Invocation &given, const VisibleSet &set)
+void showSetsToProgram(Session &session, const SubmittedSets &sets, bool waits)
+{
+    for (const VisibleSet &set : sets)
+        printSubmittedSet(set, printError);
+    warnOfMembers(sets);
+    if (sets.size() > 1)
+        printHowToApproveSets(sets, printError);
+    // JSON output must be a single document, so with --wait it only contains the final result.
+    if (!waits || session.form() != OutputForm::Json)
+        showFirstMember(session, sets.front());
+}
+
+/// Waits for every set, even after one has failed. Returns the exit code.
+int watchSets(Session &session, const SubmittedSets &sets)
+{
+    if (sets.size() == 1)
+        return watchRequest(session, sets.front().state.id);
+    const VisibleSet *shown = &sets.front();
+    int exitCode = exit_codes::done;
+    QStringList unfinished;
+    for (const VisibleSet &set : sets) {
+        const int own = watchRequest(session, set.state.id, JsonResult::Omitted);
+        if (own == exit_codes::done)
+            continue;
+        unfinished.append(shortIdOf(set.state.id));
+        if (exitCode == exit_codes::done) {
+            exitCode = own;
+            shown = &set;
+        }
+    }
+    if (session.form() == OutputForm::Json)
+        showFirstMember(session, *shown);
+    if (!unfinished.isEmpty())
+        printError(u"%1 of %2 sets did not finish successfully: %3."_s.arg(unfinished.size())
+                       .arg(sets.size())
+                       .arg(core::enumeration(unfinished)));
+    return exitCode;
+}
+
+int finishSets(Session &session, const Invocation &given, const SubmittedSets &sets)
 {
     const bool waits = given.has(waitOption().name);
     if (isForPrograms(session))
-        showSetToProgram(session, set, waits);
+        showSetsToProgram(session, sets, waits);
     else
-        showSetToPerson(set, !waits);
+        showSetsToPerson(sets, !waits);
     if (waits)
-        return watchRequest(session, set.state.id);
+        return watchSets(session, sets);
     // A set that needs no approvals starts right away, and any of its members can fail.
-    const auto failed = std::ranges::find_if(set.members, [](const AccessRequest &member) {
+    const std::vector<AccessRequest> members = membersOfSets(sets);
+    const auto failed = std::ranges::find_if(members, [](const AccessRequest &member) {
         return member.status == api::RequestStatus::Failed;
     });
-    return failed == set.members.end() ? exit_codes::done : reportFailure(*failed);
+    return failed == members.end() ? exit_codes::done : reportFailure(*failed);
 }
 
 /// Returns those of `ids` that can still be withdrawn, and warns about the others that are open.
@@ -184,22 +289,12 @@ VisibleSet submitSet(Session &session, const RequestTargets &targets, const clie
 int submitChangesTogether(Session &session, const Invocation &given, RequestTargets &targets,
                           const std::function<client::SetDraft()> &makeSet)
 {
-    const auto submit = [&](const client::SetDraft &set) {
-        // Ctrl+C during the submission withdraws the set. After that, it only ends the wait.
-        const Interruption interruption;
-        auto made = trySubmitSet(session, targets, set);
-        if (made && Interruption::hasCome())
-            withdrawInterruptedSet(session, *made);
-        if (!made && (Interruption::hasCome() || !client::refusedMemberOf(made.error())))
-            stopAtFailedSet(session, targets, made.error());
-        return made;
-    };
     // An undo's targets have no state, and only ask for a reason at a terminal.
     const bool mayAsk = targets.front().state || canAsk();
     for (;;) {
-        const auto made = submit(makeSet());
+        const auto made = trySubmitChanges(session, targets, makeSet());
         if (made)
-            return finishSet(session, given, *made);
+            return finishSets(session, given, *made);
         const auto refusal =
             errorOfMember(made.error(), client::refusedMemberOf(made.error()).value());
         if (!mayAsk || !asksForOtherSetReason(session, given, refusal, targets))
@@ -255,12 +350,29 @@ void printSubmittedSet(const VisibleSet &set, void (*printLine)(const QString &)
         printLine(u"  "_s + line);
 }
 
-void warnOfMembers(const VisibleSet &set)
+void warnOfMembers(const std::vector<VisibleSet> &sets)
 {
-    SecretNotes notes(set.members.size());
-    for (const AccessRequest &member : set.members)
+    const std::vector<AccessRequest> members = membersOfSets(sets);
+    SecretNotes notes(members.size());
+    for (const AccessRequest &member : members)
         notes.add(member.shownName(), keyWarnings(member));
     std::ranges::for_each(notes.lines(), printError);
+}
+
+void printHowToApproveSets(const std::vector<VisibleSet> &sets, void (*printLine)(const QString &))
+{
+    QStringList ids;
+    for (const VisibleSet &set : sets) {
+        const bool needsApproval = set.state.needsApproval > 0;
+        if (const QString &url = set.members.front().url;
+            !url.isEmpty() && (needsApproval || sets.size() == 1))
+            printLine(terminalSafe(url));
+        if (needsApproval)
+            ids.append(shortIdOf(set.state.id));
+    }
+    if (!ids.isEmpty())
+        printLine(u"Ask an approver to run: sbctl approve "_s + ids.join(u' ') +
+                  (ids.size() > 1 ? u" --set"_s : QString()));
 }
 
 qsizetype withdrawRequests(Session &session, const QList<QUuid> &ids)

@@ -20,7 +20,6 @@
 #include "shared/api/later_text.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/store_rules.h"
-#include "shared/contract/limits.h"
 #include "shared/core/clock.h"
 #include "shared/core/wording.h"
 #include "shared/lock/distrust.h"
@@ -520,12 +519,7 @@ int submitChanges(Session &session, const Invocation &given, RequestTargets targ
         session.confirmLogin();
     PatchValues values = valuesFrom(given, {targets.front().draft.targetProviderType});
     const QStringList keys = allKeys(values, given);
-    if (keys.size() > contract::maxKeysOfRequest)
-        stop(u"A change can have up to %1 keys, and this one has %2. Split %3 into several "
-             u"changes."_s.arg(QString::number(contract::maxKeysOfRequest),
-                               QString::number(keys.size()),
-                               given.has(envFile) ? u"the file"_s : u"it"_s),
-             exit_codes::refused);
+    checkKeyCount(given, keys);
     if (keys.isEmpty())
         stop(u"Specify the key to change with --key, --value-file, --value-stdin, --env-file, "
              u"--generate, --ask, --ask-link or --remove."_s +

@@ -8,6 +8,7 @@
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/provider_types.h"
 #include "shared/client/env_text.h"
+#include "shared/contract/limits.h"
 
 #include <algorithm>
 
@@ -120,6 +121,16 @@ QStringList allKeys(const PatchValues &values, const Invocation &given)
     for (const QString &pair : given.options.value(valueFile))
         keys.append(keyAndPath(pair).first);
     return keys;
+}
+
+void checkKeyCount(const Invocation &given, const QStringList &keys)
+{
+    if (keys.size() > contract::maxKeysOfRequest)
+        stop(u"A change can have up to %1 keys, and this one has %2. Split %3 into several "
+             u"changes."_s.arg(QString::number(contract::maxKeysOfRequest),
+                               QString::number(keys.size()),
+                               given.has(envFile) ? u"the file"_s : u"it"_s),
+             exit_codes::refused);
 }
 
 bool namesKeys(const Invocation &given)

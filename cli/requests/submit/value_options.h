@@ -39,6 +39,9 @@ struct ValueDestination
 /// Returns the keys in `values`, plus those whose values addEntered() will read.
 [[nodiscard]] QStringList allKeys(const PatchValues &values, const Invocation &given);
 
+/// Ends the command if one change can't have that many keys.
+void checkKeyCount(const Invocation &given, const QStringList &keys);
+
 /// Ends the command unless `outline` may be sent to these secrets. Call this before reading any
 /// value. Returns the secrets that the user typed or confirmed.
 [[nodiscard]] lock::Secrets prepareForValues(Session &session, const RequestTargets &targets,

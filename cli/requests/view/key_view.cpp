@@ -115,6 +115,7 @@ bool awaitsKeys(const api::RequestPreview &preview, bool needsCurrentState)
     const api::KeyChanges &changes = preview.keyChanges;
     const bool isSettled = !needsCurrentState && changes.knownAt && keyDoubts(changes).isEmpty() &&
                            !preview.warnings.contains("malformed_json"_L1) &&
+                           !preview.warnings.contains("unreadable_secret"_L1) &&
                            !preview.warnings.contains("replaces_whole_secret"_L1);
     return changes.isRefreshing && !isSettled;
 }
@@ -135,11 +136,7 @@ api::RequestDraft previewDraftOf(const client::RequestDraft &draft, api::Request
 api::RequestPreview fetchPreview(Session &session, const api::RequestDraft &draft,
                                  const QDeadlineTimer &end, bool needsCurrentState)
 {
-    // Check this only once, because --also needs up to 50 previews.
-    static const bool mayPreview = mayList(contract::routes::secrets, [&] {
-        return session.get(contract::pathOf(contract::routes::me)).value;
-    });
-    if (!mayPreview)
+    if (!mayList(contract::routes::secrets, [&] { return session.me(); }))
         return {};
     auto preview = session.tryCall(session.requests().preview, draft);
     KeyPauses pauses(end);

@@ -491,7 +491,7 @@ QStringList keyWarnings(const AccessRequest &request)
 {
     QStringList lines = keyDoubts(request.keyChanges.value_or(api::KeyChanges()));
     // Only warn for reads. A change already showed these warnings before its values were entered.
-    for (const QStringView code : {u"unseen_secret", u"deleted_secret"}) {
+    for (const QStringView code : {u"unseen_secret", u"deleted_secret", u"unreadable_secret"}) {
         if (const auto text = api::findWarning(request, code); text && !request.isPatch())
             lines.append(u"Warning: "_s + terminalSafe(*text));
     }

@@ -41,12 +41,12 @@ int showEnd(Session &session, const api::AccessRequest &request)
 }
 
 /// Like showEnd, for the set that `watched` belongs to.
-int showEndOfSet(Session &session, const api::AccessRequest &watched)
+int showEndOfSet(Session &session, const api::AccessRequest &watched, JsonResult json)
 {
     const VisibleSet set = session.orStop(fetchSet(session, watched));
     const bool isDone = set.state.hasSucceeded();
     const bool isForPerson = !isForPrograms(session);
-    if (session.form() == OutputForm::Json) {
+    if (session.form() == OutputForm::Json && json == JsonResult::Printed) {
         // If the watched request was corrected, show the correction instead.
         const auto current =
             std::ranges::find(set.members, watched.effectiveRef, &api::AccessRequest::effectiveRef);
@@ -91,7 +91,7 @@ QString watchedTitle(const Session &session, const api::AccessRequest &request)
 
 } // namespace
 
-int watchRequest(Session &session, const QUuid &id)
+int watchRequest(Session &session, const QUuid &id, JsonResult json)
 {
     // Every member reports the state of its whole set, even after it's corrected, so it's enough to
     // wait for this one.
@@ -119,7 +119,7 @@ int watchRequest(Session &session, const QUuid &id)
             print(state);
         if (const auto status = watchedStatus(request);
             status != api::RequestStatus::Pending && status != api::RequestStatus::Approved)
-            return request.set ? showEndOfSet(session, request) : showEnd(session, request);
+            return request.set ? showEndOfSet(session, request, json) : showEnd(session, request);
     }
 }
 

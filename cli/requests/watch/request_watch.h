@@ -5,8 +5,13 @@
 
 namespace sb::cli {
 
+/// Whether JSON output gets a set's finished request. It must be a single document, so a command
+/// that waits for several sets prints its own.
+enum class JsonResult { Printed, Omitted };
+
 /// Prints each new state until the request or its set has ended. Returns
 /// the exit code, which is `done` only if every request was executed.
-[[nodiscard]] int watchRequest(Session &session, const QUuid &id);
+[[nodiscard]] int watchRequest(Session &session, const QUuid &id,
+                               JsonResult json = JsonResult::Printed);
 
 } // namespace sb::cli

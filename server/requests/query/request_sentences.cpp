@@ -505,6 +505,8 @@ void addSecretWarnings(api::AccessRequest &request, const SecretFacts &facts,
         addWarning(request, u"ends_undo"_s);
     if (facts.isDeleted && !request.isPatch() && facts.goneAt <= request.createdAt)
         addWarning(request, u"deleted_secret"_s);
+    if (facts.isUnreadable && !request.isPatch())
+        addWarning(request, u"unreadable_secret"_s);
     if (facts.isUnseen && !facts.isDeleted)
         warnOfUnseenSecret(request);
     if ((facts.isUnseen || (changes && facts.isAbsent)) && wouldCreateJson(request))

@@ -41,6 +41,7 @@ constexpr auto shortWarnings = std::to_array<ShortWarning>({
     {.code = u"binary_for_text", .text = u"binary value"},
     {.code = u"replaces_whole_secret", .text = u"all keys"},
     {.code = u"unseen_secret", .text = u"unknown secret"},
+    {.code = u"unreadable_secret", .text = u"no readable value"},
     {.code = u"creates_json", .text = u"new JSON object"},
     {.code = u"creates_unencrypted", .text = u"unencrypted"},
     {.code = u"changed_outside", .text = u"changed outside"},

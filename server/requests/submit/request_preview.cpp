@@ -212,8 +212,24 @@ Result<domain::Location> locationOfDraft(const api::PlacedDraft &draft)
 
 using AuditedPreview = MaybeAudited<api::RequestPreview>;
 
+/// Returns what's known about the secret, after asking an agent for its keys. Without `needsKeys`,
+/// only asks if the secret couldn't be read when an agent last checked.
+domain::SecretFacts factsAfterAsking(Transaction &tx, const domain::Caller &caller,
+                                     const QUuid &secretId, bool needsKeys, AuditedPreview &preview)
+{
+    const auto load = [&] { return storage::secret_pages::find(tx, secretId).value().facts; };
+    if (!needsKeys) {
+        if (auto facts = load(); !facts.isUnreadable && !facts.isAbsent && !facts.isUnseen)
+            return facts;
+    }
+    if (const auto asked = askForKeys(tx, caller, secretId))
+        preview.events.push_back(*asked);
+    return load();
+}
+
 Result<AuditedPreview> previewAt(Transaction &tx, const domain::CallContext &call,
-                                 const api::PlacedDraft &draft, const domain::Location &sent)
+                                 const api::PlacedDraft &draft, const domain::Location &sent,
+                                 bool needsKeys = true)
 {
     const auto mayList = [&](const domain::ScopeTarget &place) {
         return domain::mayListSecret(call.actor, place);
@@ -229,14 +245,11 @@ Result<AuditedPreview> previewAt(Transaction &tx, const domain::CallContext &cal
         return failure(found);
     AuditedPreview preview;
     if (found->secretId) {
-        if (const auto asked = askForKeys(tx, call.actor, *found->secretId))
-            preview.events.push_back(*asked);
+        const auto facts = factsAfterAsking(tx, call.actor, *found->secretId, needsKeys, preview);
         const bool hasRival =
             draft.type == api::RequestType::Patch &&
             storage::request_warnings::hasForeignRival(tx, *found->secretId, draft, call.actor.id);
-        preview.value =
-            previewOf(draft, found->place.location,
-                      storage::secret_pages::find(tx, *found->secretId).value().facts, hasRival);
+        preview.value = previewOf(draft, found->place.location, facts, hasRival);
         addOutdatedKeys(tx, call.actor, *found->secretId, draft, preview.value);
     } else {
         preview.value = previewOf(draft, found->place.location,
@@ -274,16 +287,23 @@ Result<api::RequestPreview> previewRequest(const UnitOfWork &unitOfWork,
                             [&](Transaction &tx) { return previewAt(tx, call, draft, *sent); });
 }
 
-Result<std::optional<api::RequestPreview>> previewIfPossible(const UnitOfWork &unitOfWork,
-                                                             const domain::CallContext &call,
-                                                             const api::PlacedDraft &draft)
+bool isReadOfWholeValue(const api::RequestDraft &draft)
+{
+    return draft.type == api::RequestType::Read &&
+           api::isOfWholeSecret(draft.targetProviderType, draft.targetProviderConfig,
+                                draft.targetKeys);
+}
+
+Result<std::optional<api::RequestPreview>> previewMember(const UnitOfWork &unitOfWork,
+                                                         const domain::CallContext &call,
+                                                         const api::PlacedDraft &draft)
 {
     using Optional = MaybeAudited<std::optional<api::RequestPreview>>;
     const auto sent = locationOfDraft(draft);
     if (!sent)
         return std::optional<api::RequestPreview>();
     return unitOfWork.write(call, [&](Transaction &tx) -> Result<Optional> {
-        const auto preview = previewAt(tx, call, draft, *sent);
+        const auto preview = previewAt(tx, call, draft, *sent, !isReadOfWholeValue(draft));
         return preview ? Optional{.value = preview->value, .events = preview->events} : Optional();
     });
 }

@@ -13,10 +13,14 @@ namespace sb::services {
                                                                const domain::CallContext &call,
                                                                const api::PlacedDraft &draft);
 
-/// Returns no preview where `previewRequest` would refuse the draft, and doesn't audit that as a
-/// refusal, because the caller didn't ask for a preview.
+/// Such a read works whatever the secret's keys are. So in a set, the server doesn't look them up,
+/// which would double the agent's work and use up the caller's lookups.
+[[nodiscard]] bool isReadOfWholeValue(const api::RequestDraft &draft);
+
+/// Previews a member of a set. Returns no preview where `previewRequest` would refuse the draft,
+/// and doesn't audit that as a refusal, because the caller didn't ask for a preview.
 [[nodiscard]] core::Result<std::optional<api::RequestPreview>>
-previewIfPossible(const UnitOfWork &unitOfWork, const domain::CallContext &call,
-                  const api::PlacedDraft &draft);
+previewMember(const UnitOfWork &unitOfWork, const domain::CallContext &call,
+              const api::PlacedDraft &draft);
 
 } // namespace sb::services

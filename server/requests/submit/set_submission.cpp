@@ -203,6 +203,8 @@ SetSubmission::store(Transaction &tx, const domain::Caller &caller,
         events.append_range(*stored);
     }
     for (const std::size_t at : lockOrderOf(members)) {
+        if (members[at].found.wasSeen && isReadOfWholeValue(draftOfMember(members[at].submission)))
+            continue;
         if (auto asked = askForKeysIfUseful(tx, caller, requests[at], members[at].found))
             events.push_back(std::move(*asked));
     }
@@ -222,7 +224,7 @@ Result<std::vector<MemberCheck>> SetSubmission::check(const domain::CallContext 
     for (Submission &member : members) {
         MemberCheck &result = checks.emplace_back();
         if (!member.undoesId) {
-            auto preview = previewIfPossible(m_unitOfWork, call, draftOfMember(member));
+            auto preview = previewMember(m_unitOfWork, call, draftOfMember(member));
             if (!preview)
                 return failure(preview);
             result.preview = std::move(*preview);

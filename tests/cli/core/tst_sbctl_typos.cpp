@@ -64,6 +64,8 @@ const std::vector<Use> pathUses{
     {Kind::Name, "<source>", "copy", "@ crm/prod/api PASSWORD --reason x --timeout 1s"},
     {Kind::Name, "<destination>", "copy", "crm/prod/api @ PASSWORD --reason x --timeout 1s"},
     {Kind::Name, "--also NAME", "change", "crm/prod/api --also @ --generate PASSWORD --reason x"},
+    {Kind::Name, "--secret NAME", "change",
+     "crm/prod/api --generate PASSWORD --secret @ --generate PASSWORD --reason x"},
     {Kind::Name, "--secret NAME", "run",
      "--secret @ --key PASSWORD --reason x --timeout 1s -- true"},
     {Kind::Name, "<name-or-id>", "show", "@"},

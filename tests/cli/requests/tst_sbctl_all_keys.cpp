@@ -58,7 +58,18 @@ private Q_SLOTS:
         m_vault.put("kv/data/unreachable", R"({"A":"1"})");
         m_vault.put("kv/data/risky", R"({"A":"1","LD_PRELOAD":"x","ENV":"dev"})");
         m_vault.put("kv/data/unusable", R"({"A":"1","a\nb":"2"})");
-        m_vault.put("kv/data/large", '{' + numberedKeys(101, R"("K#":"x")", ",") + '}');
+        m_vault.put("kv/data/large", '{' + numberedKeys(201, R"("K#":"#")", ",") + '}');
+        m_vault.put("kv/data/joint/db", R"({"PASSWORD":"old","LEGACY":"1","HOST":"db"})");
+        m_vault.put("kv/data/joint/api", R"({"PASSWORD":"old","LEGACY":"1"})");
+        m_site->azure.put(u"app-on"_s, "on");
+        m_site->azure.put(u"app-off"_s, "off",
+                          {{u"attributes"_s, QJsonObject{{u"enabled"_s, false}}}});
+        for (const QString &name : {u"app-on"_s, u"app-off"_s, u"app-paused"_s})
+            m_site->google.put(name, name.toUtf8());
+        m_site->google.setState(u"app-off"_s, 1, u"DISABLED"_s);
+        m_site->google.setState(u"app-paused"_s, 1, u"DISABLED"_s);
+        m_site->google.setMembers(u"app-new"_s);
+        m_site->google.setMembers(u"empty-one"_s);
         m_cluster.put(u"shop/tls"_s, {{u"tls.crt"_s, "certificate"}, {u"HOST"_s, "shop"}});
         m_site->start();
         m_site->startAgent(u"vault"_s, u"bao"_s,
@@ -105,6 +116,8 @@ private Q_SLOTS:
         row("/twins/ --all --env OTHER=db/user", "DB_USER OTHER", "twins/DB_USER twins/db/user");
         row("bao:app --all", "USER logLevel", "shop debug");
         row("bao:app --secret bao:growing --all --together", "logLevel A", "debug 1");
+        row("bao:large --all", "K1 K100 K101 K99 K201", "1 100 101 99 201");
+        row("bao:large --secret bao:app --all --together", "K1 K99 USER", "1 99 shop");
         row("cluster:shop/tls --all --env CERT=tls.crt", "CERT HOST", "certificate shop");
     }
 
@@ -136,7 +149,18 @@ private Q_SLOTS:
         row("run --secret bao:risky --all -- true", "^125 .*NAME=ENV.*NAME=LD_PRELOAD");
         row("run --secret cluster:shop/tls --all -- true", "^125 .*--env NAME=tls.crt");
         row("run --secret bao:unusable --all -- true", "^125 .*can't be used in a request");
-        row("run --secret bao:large --all -- true", "^125 .*101 keys.*up to 100");
+        row("run --secret google:empty-* --all -- true", "^125 .*Every secret in .* is disabled");
+        row("change bao:app --generate A --secret bao:growing", "^2 .*must be followed by --key");
+        row("change bao:app USER --secret bao:growing --generate A", "^2 .*as arguments");
+        row("change bao:app --generate A --secret bao:kv//app --generate B", "^2 .*twice");
+        row("change bao:app --generate A --secret cluster:shop/tls --generate B",
+            "^1 .*different stores");
+        row("change bao:app --generate A --secret bao:growing --generate B=hunter2",
+            "^2 .*shell history");
+        row("change bao:app --generate A --secret bao:growing --ask-link B", "^2 .*can't be used");
+        row("change bao:app --env-file a --env-file b", "^2 .*once per secret");
+        row("change bao:growing --generate A --secret bao:app --generate loglevel",
+            "^6 .*bao:app:.*no key “loglevel”");
         row("run --secret bao:nothing --all -- true", "^125 .*No agent has discovered");
         row("run --secret azure:prod-db-url --all -- true", "^125 .*--env NAME=value");
         row("run --secret azure:prod* --all -- true", "^125 .*Did you mean “azure:prod-\\*”");
@@ -207,6 +231,83 @@ private Q_SLOTS:
         const int before = m_site->requestCount();
         VERIFY_MATCH(run(line), u"(?s)^125 .*no agent has confirmed them"_s);
         QCOMPARE(m_site->requestCount(), before);
+    }
+
+    void everyKeyOfALargeSecretIsRequestedByName()
+    {
+        VERIFY_MATCH(run(u"run --secret bao:large --all --reason large -- true"_s), u"^0 "_s);
+        QCOMPARE(m_site->sql(u"SELECT count(DISTINCT id) || ' ' || count(DISTINCT key) FROM "
+                             u"access_requests, jsonb_array_elements_text(target_keys) AS key "
+                             u"WHERE justification = 'large'"_s),
+                 u"3 201"_s);
+    }
+
+    void allSkipsAndNamesSecretsWithoutAReadableValue()
+    {
+        VERIFY_MATCH(run(u"run --secret azure:app-* --all --reason x -- printenv ON"_s),
+                     u"(?s)^0 .*Skipped [^\n]*: off\\.\n.*\non\n$"_s);
+        VERIFY_MATCH(run(u"copy google:app-* params:/readable/ --all --reason x --wait"_s),
+                     u"(?s)^0 .*Skipped [^\n]*: new, off, paused\\.\n"_s);
+        QCOMPARE(m_site->parameters.content(u"/readable/on"_s), "app-on"_ba);
+    }
+
+    void namingASecretWithoutAReadableValueWarns()
+    {
+        const auto terminal =
+            m_site->open(u"run --secret azure:app-* --key off --reason x -- true"_s);
+        QVERIFY2(terminal->hasNext("was disabled or had no value") &&
+                     replyTo(*terminal, "[y/N] ", "n") && terminal->exitCode() == 125,
+                 terminal->shown());
+        VERIFY_MATCH(run(u"run --secret google:app-* --all --env N=new --reason x -- true"_s),
+                     u"(?s)^125 .*: off, paused\\.\n.*was disabled or had no value.*"
+                     u"exists, but has no value yet"_s);
+    }
+
+    void secretThatBecomesReadableIsNotSkipped()
+    {
+        for (const QString &name : {u"azure:app-off"_s, u"google:app-off"_s, u"google:app-new"_s})
+            VERIFY_MATCH(
+                m_site->run(u"change %1 --value-stdin value --reason x --wait"_s.arg(name), "back"),
+                u"^0 "_s);
+        // No discovery sees this.
+        m_site->google.setState(u"app-paused"_s, 1, u"ENABLED"_s);
+        ageKeys();
+        VERIFY_MATCH(run(u"run --secret azure:app-* --all --reason x -- printenv OFF"_s),
+                     u"(?s)^0 (?!.*Skipped).*\nback\n$"_s);
+        // sbctl only waits a few seconds for the agent.
+        QTRY_VERIFY(run(u"run --secret google:app-* --all --reason x -- printenv NEW OFF PAUSED"_s)
+                        .endsWith(u"\nback\nback\napp-paused\n"_s));
+    }
+
+    void secretsWithTheirOwnKeysChangeAsOneSet()
+    {
+        VERIFY_MATCH(
+            m_site->run(u"change bao:joint/db --value-stdin PASSWORD --remove LEGACY --secret "
+                        u"bao:joint/api --env-file %1 --generate TOKEN --length 12 --secret "
+                        u"bao:joint/new --value-file CERT=%2 --reason x --wait"_s.arg(
+                            m_site->fileWith("PASSWORD=second\n"), m_site->fileWith("third")),
+                        "first"),
+            u"(?s)^0 .*change 3 secrets"_s);
+        const auto valuesOf = [&](const QString &name) {
+            return run(u"read bao:joint/%1 --reason x -o env"_s.arg(name));
+        };
+        VERIFY_MATCH(valuesOf(u"db"_s), u"(?s)\nHOST=.?db.?\nPASSWORD=.?first.?\n$"_s);
+        VERIFY_MATCH(valuesOf(u"api"_s),
+                     u"(?s)\nLEGACY=.?1.?\nPASSWORD=.?second.?\nTOKEN=\\W?\\w{12}\\W?\n$"_s);
+        VERIFY_MATCH(valuesOf(u"new"_s), u"(?s)\nCERT=.?third.?\n$"_s);
+    }
+
+    void promptsOfASetNameTheSecretAndKeepValuesOutOfTheReason()
+    {
+        const auto change = m_site->open(
+            u"change cluster:shop/tls --key HOST --secret cluster:shop/other --key HOST"_s);
+        QVERIFY2(replyTo(*change, "[y/N] ", "y") &&
+                     enterTwice(*change, "Value for HOST in cluster:shop/tls", "f1rst-h0st") &&
+                     enterTwice(*change, "Value for HOST in cluster:shop/other", "s3cond-h0st") &&
+                     replyTo(*change, "Reason (shown to approvers): ", "f1rst-h0st") &&
+                     replyTo(*change, "Reason (shown to approvers): ", "move") &&
+                     change->hasNext("change 2 secrets") && change->exitCode() == 0,
+                 change->shown());
     }
 
     void importListsAllEmptyKeys()

@@ -62,8 +62,8 @@ private Q_SLOTS:
         parameters.put(u"/shop/staging/api.url"_s, "https://staging");
         parameters.put(u"/shop/staging/LOG_LEVEL"_s, "debug\n");
         parameters.put(u"/shop/staging/sub/DEEP"_s, "deep");
-        for (int at = 1; at <= 51; ++at) {
-            parameters.put(u"/many/51/P%1"_s.arg(at), "x");
+        for (int at = 1; at <= 501; ++at) {
+            parameters.put(u"/many/501/P%1"_s.arg(at), "x");
             if (at <= 50)
                 parameters.put(u"/many/50/P%1"_s.arg(at), QByteArray::number(at));
         }
@@ -171,8 +171,8 @@ private Q_SLOTS:
         row("change /shop/dev/ --generate A --generate B --due 2020-01-01", "^[12] ");
         row("change both-* --generate A --generate B", "^1 .*more than one store");
         row("change unknown-* --generate A", "^1 .*more than one store");
-        row("change files:app/ db api", "^2 .*one value per secret.*Decide together");
-        row("change files:app/ --generate A", "^1 .*one value per secret.*Decide together");
+        row("change files:app/ db api", "^2 .*one value per secret.*--secret NAME");
+        row("change files:app/ --generate A", "^1 .*one value per secret.*--secret NAME");
         row("read /shop/dev/", "^1 .*is a folder");
         row("read /shop/dev/ A", "^2 .*is a folder, and this command only takes a single");
         row("change params:/shop/dev A B", "^2 .*Did you mean the folder “params:/shop/dev/”");
@@ -198,7 +198,7 @@ private Q_SLOTS:
         row("run --secret /shop/twins/ --all -- true", "^125 .*DB_USER");
         row("run --secret /shop/dev/A --secret /shop/undo/A -- true", "^125 .*specified twice");
         row("run --secret params:/empty/ --all -- true", "^125 .*no known secrets");
-        row("run --secret /many/51/ --all -- true", "^125 .*up to 50 secrets");
+        row("run --secret /many/501/ --all -- true", "^125 .*up to 500 secrets");
         row("run --together --secret /shop/dev/A --secret db --key USER -- true",
             "^125 .*different stores");
         row("run --together --secret /shop/dev/A --secret /shop/prod/API_URL -- true",

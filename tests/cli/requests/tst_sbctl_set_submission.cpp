@@ -66,11 +66,15 @@ class TestSbctlSetSubmission : public QObject
     /// If set, the next submission's response waits for `m_release`.
     std::atomic<bool> m_holdsResponse = false;
     std::atomic<bool> m_failsFirstMember = false;
+    /// If positive, the relay refuses the submission that brings it to zero.
+    std::atomic<int> m_submissionsUntilRefusal = 0;
     QSemaphore m_release;
     std::size_t m_earlierCalls = 0;
 
     ScriptedResponse relay(const QUrl &server, const ScriptedRequest &request)
     {
+        if (request.target == submitPath && --m_submissionsUntilRefusal == 0)
+            return {.status = 403};
         ScriptedResponse response = forward(server, request);
         if (request.target != submitPath)
             return response;
@@ -108,6 +112,12 @@ class TestSbctlSetSubmission : public QObject
     {
         return m_site->sql(
             u"SELECT set_id FROM access_requests ORDER BY created_at DESC LIMIT 1"_s);
+    }
+
+    QString lookupCount()
+    {
+        return m_site->sql(
+            u"SELECT count(*) FROM sync_jobs WHERE discover_target LIKE 'secret:%'"_s);
     }
 
     QString statusesOfNewestSet()
@@ -159,6 +169,8 @@ private Q_SLOTS:
             fiftyKeys.insert(u"K%1"_s.arg(at), u"v%1"_s.arg(at));
         QVERIFY(QFile::copy(m_site->fileWith(QJsonDocument(fiftyKeys).toJson()),
                             m_site->files.filePath(u"fifty.json"_s)));
+        for (int at = 1; at <= 101; ++at)
+            m_site->parameters.put(u"/shop/prod/large/L%1"_s.arg(at), QByteArray::number(at));
         m_site->start();
         m_relay = std::make_unique<ScriptedHttpServer>(
             [this, server = QUrl(m_site->sbctl.server)](const ScriptedRequest &request) {
@@ -251,6 +263,79 @@ private Q_SLOTS:
         const QString result = m_site->run(u"request watch "_s + newestSet());
         VERIFY_MATCH(result, u"(?s)^0 .*Needs attention: every secret"_s);
         QCOMPARE(result.count(u"Needs attention"_s), 1);
+    }
+
+    void runOfFiftyTakesAtMostSixteenCallsAndNoKeyLookups()
+    {
+        QString named = u"--together"_s;
+        for (int at = 1; at <= 50; ++at)
+            named += u" --secret /many/P%1"_s.arg(at);
+        runSql(m_site->sbctl.programs.databaseUrl(), "UPDATE secrets SET key_names = NULL");
+        runSql(m_site->sbctl.programs.databaseUrl(),
+               "UPDATE sync_jobs SET created_at = created_at - interval '1 hour'");
+        const QString before = lookupCount();
+        for (const QString &secrets : {u"--secret /many/ --all"_s, named}) {
+            // At a terminal, sbctl also previews the reads.
+            const auto run = m_site->open(u"run %1 --reason x -- true"_s.arg(secrets));
+            QVERIFY2(run->exitCode() == 0, run->shown());
+            const QStringList calls = takeTargets({"/wraps", "set_id="});
+            QVERIFY2(calls.size() <= 8, qPrintable(calls.join(u'\n')));
+        }
+        QCOMPARE(lookupCount(), before);
+    }
+
+    void largeFolderIsReadInSetsThatOneCommandApproves()
+    {
+        const QString before = lookupCount();
+        const auto run = m_site->open(
+            u"run --secret /shop/prod/large/ --all --reason x -- printenv L1 L99 L101"_s);
+        QVERIFY2(run->has(" --set"), run->shown());
+        const QString command = QRegularExpression(u"sbctl (approve( \\w{8}){3} --set)"_s)
+                                    .match(QString::fromUtf8(run->shown()))
+                                    .captured(1);
+        m_site->sbctl.login(u"approver"_s);
+        VERIFY_MATCH(m_site->sbctl.runLine(u"approver"_s, command).ending(), u"^0 "_s);
+        QVERIFY2(run->exitCode() == 0, run->shown());
+        VERIFY_MATCH(run->lines().join(u'\n'), u"\n1\n99\n101\\s*$"_s);
+        QCOMPARE(lookupCount(), before);
+    }
+
+    void changeInSeveralSetsNeedsConfirmationBeforeAnyRead()
+    {
+        const int before = m_site->requestCount();
+        for (const QString &line :
+             {u"copy /shop/prod/large/ params:/shop/prod/copy/ --all"_s,
+              QString(u"change /shop/dev/ --env-file "_s + fileWithKeys("N", 51, "new"))})
+            VERIFY_MATCH(m_site->run(line + u" --reason x"_s),
+                         u"(?s)^6 .*split into [23] sets.*add --yes"_s);
+        QCOMPARE(m_site->requestCount(), before);
+    }
+
+    void waitCoversEverySetAndPrintsOneDocument()
+    {
+        const QString options = u" --reason split --yes --wait"_s;
+        QCOMPARE(m_site->json(u"change params:/split/ --env-file "_s +
+                              fileWithKeys("S", 51, "new") + options)[u"justification"],
+                 u"split (set 1 of 2)"_s);
+        VERIFY_MATCH(m_site->run(u"copy /split/ params:/split-copy/ --all"_s + options), u"^0 "_s);
+        for (int at = 1; at <= 51; ++at)
+            QCOMPARE(m_site->parameters.content(u"/split-copy/S%1"_s.arg(at)), "new"_ba);
+        // Only the agent knows the limit of the standard tier.
+        const QString file = fileWithKeys("S", 50, "newer", "S51=" + QByteArray(5000, 'a'));
+        VERIFY_MATCH(m_site->run(u"change /split/ --env-file "_s + file + options),
+                     u"(?s)^1 .*Failed: \\S+/S51 .*1 of 2 sets did not finish"_s);
+    }
+
+    void failureOfALaterSetWithdrawsTheEarlierOnes()
+    {
+        m_submissionsUntilRefusal = 2;
+        VERIFY_MATCH(m_site->run(u"change /shop/prod/ --reason x --yes --env-file "_s +
+                                 fileWithKeys("W", 51, "new")),
+                     u"(?s)^[^0].*had already been requested, and was withdrawn"_s);
+        m_submissionsUntilRefusal = 3;
+        VERIFY_MATCH(m_site->run(u"run --secret /shop/prod/large/ --all --reason x -- true"_s),
+                     u"(?s)^125 .*68 requests were withdrawn"_s);
+        QCOMPARE(m_site->pending(), QStringList());
     }
 
     void failuresAreShownAfterNotes()

@@ -179,6 +179,8 @@ const std::map<QByteArray, BodyOf> &bodies()
         {"POST /api/v1/scim-tokens", {{{"name", K::Text, true}}, {{u"name"_s, u"directory"_s}}}},
         {"POST /api/v1/request-sets", set},
         {"POST /api/v1/request-sets/check", set},
+        {"POST /api/v1/secret-names",
+         {{{"secret_names", K::List, true}}, {{u"secret_names"_s, QJsonArray{u"file:db"_s}}}}},
         {"POST /api/v1/requests", {patch, patched}},
         {"POST /api/v1/requests/check", {patch, patched}},
         {"POST /api/v1/requests/read", {read, asked}},

@@ -106,6 +106,7 @@ const std::map<QByteArray, QString> &gates()
         {"GET /api/v1/events", u"bearer"_s},
         {"POST /api/v1/request-sets", u"secret.request"_s},
         {"POST /api/v1/request-sets/check", u"secret.request"_s},
+        {"POST /api/v1/secret-names", u"secret.request"_s},
         {"POST /api/v1/requests", u"secret.request"_s},
         {"POST /api/v1/requests/check", u"secret.request"_s},
         {"POST /api/v1/requests/read", u"secret.request"_s},

@@ -45,6 +45,7 @@ const std::set<QByteArray> &excused()
         "POST /api/v1/auth/second-factor/security-keys",
         "POST /api/v1/policies/simulate",
         "POST /api/v1/requests/check",
+        "POST /api/v1/secret-names",
         "POST /api/v1/decisions/preview",
         "POST /api/v1/dry-run",
         // Only writes what POST /requests/preview does, with the same code.

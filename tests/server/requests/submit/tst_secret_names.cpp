@@ -157,6 +157,31 @@ private Q_SLOTS:
             QCOMPARE(resolvedName(fixture, text), meaning);
     }
 
+    void severalNamesResolveInOrderOrFailLikeOne()
+    {
+        SecretFixture fixture;
+        addThreeStores(fixture);
+        addBlindRequester(fixture);
+        const auto ask = [&](const QStringList &names, const QString &who = u"admin"_s) {
+            const QJsonObject body{{u"secret_names"_s, QJsonArray::fromStringList(names)}};
+            return fixture.post(u"/api/v1/secret-names"_s, who, QJsonDocument(body).toJson());
+        };
+        const QStringList names{u"us:shop/db"_s, u"eu:new"_s, u"eu:shop/db"_s};
+        for (const QString &who : {u"admin"_s, u"bo"_s}) {
+            QJsonArray singly;
+            for (const QString &name : names)
+                singly.append(askName(fixture, name, who).json());
+            QCOMPARE(ask(names, who).json().toArray(), singly);
+        }
+        for (const QString &name : {u"shop/db"_s, u"nowhere:db"_s, u"eu:"_s}) {
+            const test::Reply alone = askName(fixture, name);
+            QVERIFY(alone.status >= 400);
+            QCOMPARE(ask(names + QStringList{name}).error(), alone.error());
+        }
+        QCOMPARE(ask(QStringList(50, names.first())).status, 200);
+        QCOMPARE(ask(QStringList(51, names.first())).error(), u"invalid_value"_s);
+    }
+
     void ambiguousNameErrorListsBothCandidates()
     {
         SecretFixture fixture;
