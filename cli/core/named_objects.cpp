@@ -9,7 +9,6 @@
 #include "shared/core/uuid_text.h"
 
 #include <algorithm>
-#include <iterator>
 
 #include <QJsonDocument>
 #include <QUrl>
@@ -98,12 +97,17 @@ Objects objectsWithIdPrefix(Session &session, const QString &path, const ObjectR
     client::Query filters;
     if (routes.hasIdFilter)
         filters.emplace_back(contract::query_names::idPrefix, text);
-    const auto list = fetchAll(session, path, filters);
     Objects found;
-    std::copy_if(list.begin(), list.end(), std::back_inserter(found),
-                 [&](const QJsonValue &object) {
-                     return idOf(object).startsWith(text, Qt::CaseInsensitive);
-                 });
+    const auto addMatches = [&](const QJsonArray &list) {
+        for (const QJsonValue &object : list) {
+            const QString id = idOf(object);
+            if (id.startsWith(text, Qt::CaseInsensitive) && !std::ranges::contains(found, id, idOf))
+                found.push_back(object);
+        }
+    };
+    addMatches(fetchAll(session, path, filters));
+    if (routes.alsoByIdPrefix)
+        addMatches(session.get(contract::pathOf(routes.alsoByIdPrefix), filters).value.toArray());
     return found;
 }
 

@@ -50,6 +50,8 @@ struct ObjectRoutes
     QStringList description = {nameMember};
     /// Whether the objects are secrets, whose display names only the server can resolve.
     bool hasSecretNames = false;
+    /// A second list to search by ID prefix, for objects that `all` hides from the caller.
+    const char *alsoByIdPrefix = nullptr;
 };
 
 inline const ObjectRoutes userRoutes{.all = contract::routes::users,
@@ -103,6 +105,14 @@ inline const ObjectRoutes requestRoutes{
     .description = {QStringLiteral("requester_email|requester_name"), QStringLiteral("type"),
                     QStringLiteral("secret_name|location/effective_ref"),
                     QStringLiteral("status")}};
+/// The requests that the caller can see, and their team's finished changes.
+inline const ObjectRoutes undoableRoutes{.all = contract::routes::requests,
+                                         .one = contract::routes::request,
+                                         .noun = requestRoutes.noun,
+                                         .nameMember = {},
+                                         .hasIdFilter = true,
+                                         .description = requestRoutes.description,
+                                         .alsoByIdPrefix = contract::routes::changes};
 inline const ObjectRoutes jobRoutes{
     .all = contract::routes::jobs,
     .one = contract::routes::job,

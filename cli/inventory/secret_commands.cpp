@@ -150,6 +150,8 @@ int secretHistory(Session &session, const Invocation &given)
     client::Query filters = periodQuery(given);
     if (given.has(u"--type"_s))
         filters.emplace_back(names::type, given.value(u"--type"_s));
+    if (given.has(u"--key"_s))
+        filters.emplace_back(names::key, given.value(u"--key"_s));
     const QString id = namedSecretId(session, given);
     const auto page =
         session.get(contract::pathOf(routes::secretHistory, {id}), pageQuery(given, filters));
@@ -389,11 +391,14 @@ std::vector<Command> secretCommands()
          .positionals = {secretWord},
          .options =
              withPaging({{u"--type"_s, u"patch|read"_s, u"Show only changes, or only reads"_s},
+                         {u"--key"_s, u"NAME"_s, u"Only entries that affect this key"_s},
                          {u"--since"_s, u"TIME"_s,
                           u"Only entries since this time, such as 7d or 2026-03-31"_s}}),
-         .help = u"Show who changed or read a secret, newest first\n\nThe history includes the "
-                 u"requests you can see and any changes made outside Secret Broker."_s,
-         .examples = {u"sbctl secret history shop/db --type read --since 7d"_s},
+         .help =
+             u"Show who changed or read a secret, newest first\n\nThe history includes the "
+             u"requests you can see and any changes made outside Secret Broker. If you can request the secret, it also includes your teammates' changes."_s,
+         .examples = {u"sbctl secret history shop/db --type read --since 7d"_s,
+                      u"sbctl secret history shop/prod/app --key TIMEOUT_MS"_s},
          .run = secretHistory},
         {.words = {secretWord, u"set-due"_s},
          .positionals = {secretWord},

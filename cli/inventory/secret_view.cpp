@@ -151,9 +151,10 @@ QStringList historyLines(const api::SecretHistoryEntry &entry)
     QStringList lines{entry.text};
     if (!entry.laterText.isEmpty())
         lines.append(api::withLocalTimes(entry.laterText));
+    const QString set = entry.setSize ? u", in a set of %1"_s.arg(*entry.setSize) : QString();
     if (entry.requestId)
-        lines.append(u"Request %1. %2"_s.arg(shortenedId(core::toText(*entry.requestId)),
-                                             entry.approvalText));
+        lines.append(u"Request %1%2. %3"_s.arg(shortenedId(core::toText(*entry.requestId)), set,
+                                               entry.approvalText));
     if (!entry.justification.isEmpty())
         lines.append(u"Reason: "_s + entry.justification.simplified());
     if (entry.undo)

@@ -1,8 +1,9 @@
 #include "cli/locks/own_orders.h"
 
-#include "cli/core/named_objects.h"
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
+
+#include <algorithm>
 
 namespace sb::cli {
 
@@ -30,7 +31,7 @@ std::optional<lock::KeptOrder> keptOrderOf(const QUuid &requestId)
     return orRefuse(lock::findKeptOrder(requestId));
 }
 
-QUuid findRequest(Session &session, const QString &text)
+QUuid findRequest(Session &session, const QString &text, const ObjectRoutes &routes)
 {
     const QString begun = text.trimmed();
     QList<QUuid> kept = begun.size() < minIdPartLength ? QList<QUuid>() : lock::keptRequestIds();
@@ -39,7 +40,9 @@ QUuid findRequest(Session &session, const QString &text)
     if (kept.size() > 1)
         stop(u"%1 of your requests have IDs that start with %2. Enter more characters."_s.arg(
             QString::number(kept.size()), core::quoted(begun)));
-    return kept.isEmpty() ? QUuid(lookUpRequest(session, text)) : kept.front();
+    if (!kept.isEmpty())
+        return kept.front();
+    return QUuid(text.isEmpty() ? lookUpRequest(session, text) : lookUpId(session, routes, text));
 }
 
 AccessRequest withId(AccessRequest request, const QUuid &id)
@@ -55,6 +58,20 @@ client::ApiResult<AccessRequest> fetchRequest(const Session &session, const QUui
     if (request)
         *request = withId(std::move(*request), id);
     return request;
+}
+
+client::ApiResult<AccessRequest> fetchChange(const Session &session, const QUuid &id)
+{
+    auto request = fetchRequest(session, id);
+    if (request || request.error().status != 404)
+        return request;
+    const auto changes = session.tryCall(session.requests().changesById, core::toText(id));
+    if (!changes)
+        return client::apiFailure(changes);
+    const auto change = std::ranges::find(changes->items, id, &AccessRequest::id);
+    if (change == changes->items.end())
+        return request;
+    return change->asRequest();
 }
 
 } // namespace sb::cli

@@ -2,6 +2,7 @@
 // function ends the command if a file can't be read.
 #pragma once
 
+#include "cli/core/named_objects.h"
 #include "cli/core/session.h"
 #include "shared/lock/kept_orders.h"
 #include "shared/lock/own_locks.h"
@@ -26,11 +27,16 @@ template <typename T> T orRefuse(core::Result<T> result)
 
 /// Like lookUpRequest(), but checks the locally kept orders first, so that the server can't resolve
 /// the short ID of one of them to a different request.
-[[nodiscard]] QUuid findRequest(Session &session, const QString &text);
+[[nodiscard]] QUuid findRequest(Session &session, const QString &text,
+                                const ObjectRoutes &routes = requestRoutes);
 /// Gives a fetched request the ID that we asked for, regardless of which ID the server returned.
 [[nodiscard]] api::AccessRequest withId(api::AccessRequest request, const QUuid &id);
 /// Fetches a request. See withId().
 [[nodiscard]] client::ApiResult<api::AccessRequest> fetchRequest(const Session &session,
                                                                  const QUuid &id);
+/// Like fetchRequest(), but for a teammate's change that the caller can't open, returns the parts
+/// that are needed to undo it.
+[[nodiscard]] client::ApiResult<api::AccessRequest> fetchChange(const Session &session,
+                                                                const QUuid &id);
 
 } // namespace sb::cli

@@ -96,12 +96,11 @@ std::optional<lock::Order> confirmUndone(Session &session, const Invocation &giv
                                          bool isRestore)
 {
     const auto kept = keptOrderOf(undoneId);
-    // Don't fetch the request for a restore. Deletes never have an order, and the person restoring
-    // may not be allowed to see the delete.
+    // Don't fetch the request for a restore, because deletes never have an order.
     if (!kept && !draft.isSigned() && (isRestore || ownLocks().empty()))
         return std::nullopt;
     const AccessRequest unverified =
-        kept ? lock::requestOf(kept->order) : session.orStop(fetchRequest(session, undoneId));
+        kept ? lock::requestOf(kept->order) : session.orStop(fetchChange(session, undoneId));
     // A correction undoes the same order as the request that it corrects, regardless of which
     // request the server names.
     if (draft.isSigned())

@@ -1,6 +1,7 @@
 #include "server/inventory/secret_page_repository.h"
 
 #include "server/inventory/secret_repository.h"
+#include "server/platform/database/id_array.h"
 #include "server/projects/secret_name_repository.h"
 
 namespace sb::storage {
@@ -107,6 +108,18 @@ std::optional<domain::SecretDeletion> secret_pages::findDeletion(Transaction &tx
                                   .requesterEmail = row->text("email"_L1),
                                   .at = row->time("finished_at"_L1),
                                   .isCertain = row->flag("is_certain"_L1)};
+}
+
+QHash<QUuid, domain::ScopeTarget> secret_pages::findPlaces(Transaction &tx, const QSet<QUuid> &ids)
+{
+    static const QString listPlaces =
+        u"SELECT wanted.id AS wanted_id,"_s + secretPlaceColumns + uR"(
+        FROM unnest((SELECT ?::uuid[])) AS wanted (id) JOIN secrets s ON s.id = (SELECT sb_secret_id(wanted.id)))"_s;
+
+    QHash<QUuid, domain::ScopeTarget> places;
+    for (const auto rows = tx.query(listPlaces, {arrayOf(ids)}); const Row &row : rows)
+        places.insert(row.uuid("wanted_id"_L1), secretPlaceFrom(row));
+    return places;
 }
 
 std::vector<SecretAtPlace> secret_pages::listNamesakes(Transaction &tx, const QUuid &projectId,

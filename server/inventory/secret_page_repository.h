@@ -10,6 +10,9 @@
 #include <optional>
 #include <vector>
 
+#include <QHash>
+#include <QSet>
+
 namespace sb::storage {
 
 struct SecretRow
@@ -37,6 +40,9 @@ namespace secret_pages {
 
 /// Returns the secret. `id` may also be the ID of a row that was merged into it.
 [[nodiscard]] std::optional<SecretRow> find(Transaction &tx, const QUuid &id);
+/// Returns the place of each secret, without its project and environment. `ids` may also contain
+/// the IDs of merged rows.
+[[nodiscard]] QHash<QUuid, domain::ScopeTarget> findPlaces(Transaction &tx, const QSet<QUuid> &ids);
 /// Returns the latest request that deleted the secret, or may have deleted it.
 [[nodiscard]] std::optional<domain::SecretDeletion> findDeletion(Transaction &tx, const QUuid &id);
 /// Lists the secrets whose path is `name` relative to a target of one of the project's other

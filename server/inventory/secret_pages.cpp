@@ -4,6 +4,7 @@
 #include "server/inventory/automatic_discovery.h"
 #include "server/inventory/secret_reports.h"
 #include "server/inventory/secret_text.h"
+#include "server/inventory/team_rule.h"
 #include "server/locks/lock_repository.h"
 #include "server/platform/common/location.h"
 #include "server/platform/common/not_found.h"
@@ -49,14 +50,20 @@ QString violatedNameRule(const api::Location &where)
 
 /// Returns a note about what the secret's history leaves out. It's based on the caller's
 /// permissions rather than on the requests, so it reveals nothing about other people's requests.
-QString historyNoteFor(const domain::Caller &caller, QDate archivedBefore)
+QString historyNoteFor(const domain::Caller &caller, const domain::ScopeTarget &place,
+                       QDate archivedBefore)
 {
+    const bool approves = caller.holdsSomewhere(permissions::secretApprove);
+    const QString forTeammate =
+        approves ? u"Other people's reads are only shown if you can approve them."_s
+                 : u"Other people's reads aren't shown."_s;
+    const QString forOthers =
+        approves ? u"You can only see your own requests and those you can approve."_s
+                 : u"You can only see your own requests."_s;
     QStringList sentences;
     if (!caller.holdsGlobally(permissions::requestReadAll) &&
         !caller.holdsGlobally(permissions::secretApprove))
-        sentences.append(caller.holdsSomewhere(permissions::secretApprove)
-                             ? u"You can only see your own requests and those you can approve."_s
-                             : u"You can only see your own requests."_s);
+        sentences.append(domain::isOnTeam(caller, place) ? forTeammate : forOthers);
     if (archivedBefore.isValid())
         sentences.append(u"Requests from before %1 (UTC) were archived."_s.arg(
             archivedBefore.toString(Qt::ISODate)));
@@ -149,7 +156,7 @@ Result<SecretDetails> detailsOf(Transaction &tx, const domain::Caller &caller, c
                                       now);
     details.siblings = siblingsOf(tx, caller, *secret);
     details.watchNote = watchNoteOf(tx, details);
-    details.historyNote = historyNoteFor(caller, storage::reports::archivedBefore(tx));
+    details.historyNote = historyNoteFor(caller, place, storage::reports::archivedBefore(tx));
 
     const auto [policies, workflows] = storage::workflows::listWithPoliciesFor(tx, place);
     details.changeApprovalText = domain::approvalText(
@@ -198,6 +205,22 @@ Result<PlacedSecret> findListableSecret(Transaction &tx, const domain::Caller &c
     if (!domain::holdsFor(caller, permissions::secretList, secret.place))
         return notVisible(u"secret");
     return secret;
+}
+
+QHash<QUuid, domain::ScopeTarget> placesOfTeamSecrets(Transaction &tx, const domain::Caller &caller,
+                                                      const QSet<QUuid> &ids)
+{
+    if (ids.isEmpty() || !caller.holdsSomewhere(permissions::secretRequest))
+        return {};
+    auto places = storage::secret_pages::findPlaces(tx, ids);
+    QStringList refs;
+    for (const domain::ScopeTarget &place : std::as_const(places))
+        refs.append(place.location.effectiveRef);
+    const auto claims = storage::environments::listClaimsOn(tx, refs);
+    for (domain::ScopeTarget &place : places)
+        place = domain::claimedPlace(place, claims);
+    places.removeIf([&](const auto &entry) { return !domain::isOnTeam(caller, entry.value()); });
+    return places;
 }
 
 Result<SecretDetails> SecretPages::get(const domain::CallContext &call, const QUuid &id) const

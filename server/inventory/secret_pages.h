@@ -20,6 +20,10 @@ struct PlacedSecret : storage::SecretRow
 [[nodiscard]] core::Result<PlacedSecret>
 findListableSecret(storage::Transaction &tx, const domain::Caller &caller, const QUuid &id);
 
+/// Returns the current places of those secrets whose team the caller is on.
+[[nodiscard]] QHash<QUuid, domain::ScopeTarget>
+placesOfTeamSecrets(storage::Transaction &tx, const domain::Caller &caller, const QSet<QUuid> &ids);
+
 class SecretPages
 {
 public:

@@ -79,13 +79,17 @@ public:
 
     [[nodiscard]] MessageContent write() const
     {
-        MessageContent content = isForSupplier(m_notification)                   ? forSupplier()
+        const bool isAboutUndo = m_notification.event == NotificationEvent::UndoRequested;
+        MessageContent content = isForSupplier(m_notification) ? forSupplier()
+                                 : isAboutUndo                 ? forOriginalRequester()
                                  : domain::asksForDecision(m_notification.event) ? question()
                                                                                  : report();
         content.isProduction =
             std::ranges::any_of(m_notification.requests, &NotifiedRequest::isProduction);
         if (content.isProduction)
             content.headline.prepend(u"[Production] "_s);
+        if (isAboutUndo)
+            return content;
         content.facts = isOne() ? factsOfOne() : factsOfMany();
         content.facts.insert(content.facts.begin(), {u"Set"_s, stateOfSet()});
         content.facts = withValues(std::move(content.facts));
@@ -179,6 +183,20 @@ private:
         return {.headline =
                     u"%1 no longer needs a value from you for %2"_s.arg(requester(), secrets()),
                 .next = u"No action is needed."_s};
+    }
+
+    /// The reader may not be allowed to see the undo, so this says nothing about its state.
+    [[nodiscard]] MessageContent forOriginalRequester() const
+    {
+        const QString what = !isOne()                 ? u"changes to"_s
+                             : m_first.restoresSecret ? u"deletion of"_s
+                                                      : u"change to"_s;
+        return {.headline = u"%1 asked to undo your %2 %3"_s.arg(requester(), what, secrets()),
+                .next = u"If you disagree, contact %1 or an approver."_s.arg(requester()),
+                .facts = withValues(
+                    {{u"Requested by"_s, person(m_first.requesterName, m_first.requesterEmail)},
+                     {u"Keys"_s, isOne() ? keysText(m_first.targetKeys) : QString()},
+                     {u"Environment"_s, isOne() ? m_quote(environmentOf(m_first)) : QString()}})};
     }
 
     [[nodiscard]] MessageContent question() const

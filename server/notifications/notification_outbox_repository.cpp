@@ -17,7 +17,8 @@ namespace {
 /// with other rows from the same requester.
 const QString joinsBursts = uR"(
     (o.attempts = 0 AND NOT starts_with(o.channel, 'webhook:')
-     AND (o.event IN ('submitted', 'approved', 'rejected', 'executed', 'failed', 'expired', 'cancelled', 'expiring', 'reminded')
+     AND (o.event IN ('submitted', 'approved', 'rejected', 'executed', 'failed', 'expired', 'cancelled', 'expiring', 'reminded',
+                      'undo_requested')
           OR o.event = 'emergency' AND o.set_id IS NOT NULL)))"_s;
 
 domain::Notification notificationFrom(const Row &row)

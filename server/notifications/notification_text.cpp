@@ -83,6 +83,9 @@ Line linkOf(const Notification &notification, const OwnAddresses &own)
     if (isForSupplier(notification))
         return {u"Open Secret Broker"_s,
                 notification.event == NotificationEvent::ValueAsked ? start : QString()};
+    if (notification.event == NotificationEvent::UndoRequested)
+        return {u"Open your request"_s,
+                api::requestUrl(own.pages, notification.requests.at(0).undoesId.value())};
     // By default, a requester's start page shows the list of secrets or the requests awaiting their
     // vote. A link to their own requests therefore has to select the view explicitly.
     const bool areOwn = !domain::asksForDecision(notification.event) &&
@@ -114,6 +117,8 @@ Line commandOf(const Notification &notification, const OwnAddresses &own)
         return command(u"Enter"_s, u"value enter "_s + id);
     if (notification.event == NotificationEvent::Answered)
         return command(u"Read"_s, u"request comments "_s + id);
+    if (notification.event == NotificationEvent::UndoRequested)
+        return command(u"Show"_s, u"request show "_s + core::toText(request.undoesId.value()));
     if (isAboutOneSet(notification))
         return command(u"Show"_s, u"request show "_s + id);
     if (notification.requests.size() > 1)

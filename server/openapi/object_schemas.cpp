@@ -13,6 +13,7 @@
 #include "shared/api/dry_run.h"
 #include "shared/api/effect.h"
 #include "shared/api/explanation.h"
+#include "shared/api/finished_change.h"
 #include "shared/api/gitops.h"
 #include "shared/api/group_role.h"
 #include "shared/api/invitation.h"
@@ -99,6 +100,7 @@ QJsonObject objectSchemas()
         {u"Effect"_s, responseSchema<api::Effect>()},
         {u"EffectAnswer"_s, responseSchema<api::EffectResponse>()},
         {u"EffectRow"_s, responseSchema<api::EffectRow>()},
+        {u"FinishedChange"_s, responseSchema<api::FinishedChange>()},
         {u"FolderList"_s, responseSchema<api::FolderList>()},
         {u"FolderRules"_s, responseSchema<api::FolderRules>()},
         {u"RuleDecision"_s, responseSchema<api::RuleDecision>()},
@@ -190,6 +192,7 @@ QJsonObject objectSchemas()
         {u"SecretAcknowledgement"_s, changeSchema<api::SecretAcknowledgement>()},
         {u"SecretDetails"_s, responseSchema<api::SecretDetails>()},
         {u"SecretDueEdit"_s, replacementSchema<api::SecretDueEdit>()},
+        {u"SetOutline"_s, responseSchema<api::SetOutline>()},
         {u"SecretHistoryEntry"_s, responseSchema<api::SecretHistoryEntry>()},
         {u"SecretKey"_s, responseSchema<api::SecretKey>()},
         {u"SecretWatchEdit"_s, changeSchema<api::SecretDetails>()},

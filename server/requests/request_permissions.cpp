@@ -1,5 +1,6 @@
 #include "server/requests/request_permissions.h"
 
+#include "server/inventory/team_rule.h"
 #include "server/requests/decide/emergency_rules.h"
 #include "shared/model/permission.h"
 
@@ -38,11 +39,15 @@ bool maySee(const Caller &user, const AccessRequest &request)
     return maySee(user, audienceOf(request));
 }
 
-void hideUndo(const Caller &user, api::AccessRequest &request)
+void hideUndo(const Caller &user, api::AccessRequest &request, std::optional<bool> isTeammate)
 {
-    if (request.undo && request.undo->requesterId != user.id &&
-        !user.holdsGlobally(model::permissions::requestReadAll) &&
-        !holdsFor(user, model::permissions::secretApprove, placeOf(request)))
+    if (!request.undo || request.undo->requesterId == user.id ||
+        user.holdsGlobally(model::permissions::requestReadAll) ||
+        holdsFor(user, model::permissions::secretApprove, placeOf(request)))
+        return;
+    if (isTeammate.value_or(isOnTeam(user, placeOf(request))))
+        request.undo->requestId.reset();
+    else
         request.undo = api::Undo{.at = request.undo->at};
 }
 

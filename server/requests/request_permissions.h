@@ -43,8 +43,9 @@ core::Result<void> checkActsAsRequester(const Caller &user);
 /// that returns rollouts uses this rule.
 bool maySeeRollout(const Caller &user, const QUuid &requesterId);
 
-/// If the user may not see the request's undo, clears everything about the undo except its time. An
-/// undo is for the same secret as its request, so the same grants apply.
-void hideUndo(const Caller &user, api::AccessRequest &request);
+/// If the user may not see the request's undo, clears everything about the undo except its time
+/// and, for the secret's team, its requester. An undo is for the same secret as its request, so the
+/// same grants apply. Pass `isTeammate` if the secret's current place is known.
+void hideUndo(const Caller &user, api::AccessRequest &request, std::optional<bool> isTeammate = {});
 
 } // namespace sb::domain

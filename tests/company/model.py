@@ -286,8 +286,9 @@ class Rules:
         if name and name == self.production:
             facts.add("environment_type=prod")
         needed = next((count for match, count in reversed(self.policies) if match in facts), 1)
-        # A restore never approves itself if its delete has needed a vote.
-        return max(needed, 1) if request.kind == "restore" and request.undone.approvals else needed
+        # A restore, or an undo of someone else's change, never approves itself if the original has needed a vote.
+        is_guarded = request.kind == "restore" or request.kind == "undo" and request.person != request.undone.person
+        return max(needed, 1) if is_guarded and request.undone.approvals else needed
 
     def covers(self, person, name, mount):
         return person == "paul" or name in self.grants and mount in (None, DEFAULT_MOUNT)

@@ -170,6 +170,8 @@ def delete_and_restore(stage):
     delete = stage.api("POST requests", {**team.target(secret), "justification": "Unused.", "deletes_secret": True}, deleter)
     execute(delete, {"deletes_secret": True}, {}, version_before=version, secret_before=secret.state(), secret=gone)
     stage.api(f"GET secrets/{secret.id}/details", who=restorer)
+    for path in (f"secrets/{secret.id}/history?key={KEYS[0]}", f"changes?id_prefix={delete['id'][:8]}", f"changes?set_id={delete['id']}"):
+        stage.api("GET " + path, who=restorer)
     undo = stage.api(f"POST requests/{delete['id']}/undo", {"justification": "Still in use."}, restorer)
     execute(undo, {}, gone, version_after=version, secret_before=gone, secret=secret.state())
 

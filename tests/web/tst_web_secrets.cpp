@@ -274,7 +274,7 @@ private Q_SLOTS:
         developer.see(u"2 keys."_s);
         developer.expect(u"all('main h2')[0].innerText === 'Keys'"_s);
         developer.see(u"Requests need: 1 approval"_s);
-        developer.see(u"You can only see your own requests."_s);
+        developer.see(u"Other people's reads aren't shown."_s);
         developer.miss(u"Mark as expected"_s);
         for (const auto &[label, type] :
              {std::pair(u"Change URL"_s, u"patch"_s), std::pair(u"Read URL"_s, u"read"_s)}) {

@@ -239,7 +239,7 @@ private:
 
     bool askReason()
     {
-        const auto reason = askLine(u"Reason (shown to approvers):"_s);
+        const auto reason = askLine(u"Reason (your team may see it):"_s);
         m_draft.justification = reason.value_or(QString());
         return reason.has_value();
     }

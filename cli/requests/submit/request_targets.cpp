@@ -44,7 +44,7 @@ QString typedReason(const QString &hint)
 {
     if (!hint.isEmpty())
         (canAsk() ? print : printError)(terminalSafe(hint));
-    const auto reason = askLine(u"Reason (shown to approvers):"_s);
+    const auto reason = askLine(u"Reason (your team may see it):"_s);
     if (!reason)
         stop(u"Nothing was requested."_s, exit_codes::refused);
     return *reason;

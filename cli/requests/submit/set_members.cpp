@@ -48,9 +48,22 @@ struct SkippedMembers
     }
 };
 
+/// Adds the members that the user only sees as a teammate.
+void addTeamChanges(Session &session, VisibleSet &set)
+{
+    if (std::ssize(set.members) >= set.state.size)
+        return;
+    const auto changes =
+        session.orStop(session.tryCall(session.requests().changesOfSet, set.state.id));
+    for (const api::FinishedChange &change : changes.items) {
+        if (!std::ranges::contains(set.members, change.id, &AccessRequest::id))
+            set.members.push_back(change.asRequest());
+    }
+}
+
 VisibleSet finishedChangesOf(Session &session, const QUuid &id)
 {
-    const AccessRequest request = session.orStop(fetchRequest(session, id));
+    const AccessRequest request = session.orStop(fetchChange(session, id));
     if (!request.set)
         stop(u"This request is not part of a set, so omit --set."_s);
     if (!request.isPatch())
@@ -58,9 +71,12 @@ VisibleSet finishedChangesOf(Session &session, const QUuid &id)
     VisibleSet set = session.orStop(fetchSet(session, request));
     // The set must be finished, or its remaining members would be written after the undo.
     if (set.state.counts.open() > 0)
-        stop(u"This set hasn't finished yet. Withdraw it, or wait for it with “sbctl request "
-             u"watch %1”."_s.arg(shortIdOf(id)),
+        stop(set.members.empty()
+                 ? u"This set hasn't finished yet. Try again once it has."_s
+                 : u"This set hasn't finished yet. Withdraw it, or wait for it with “sbctl request "
+                   u"watch %1”."_s.arg(shortIdOf(id)),
              exit_codes::conflict);
+    addTeamChanges(session, set);
     return set;
 }
 
@@ -303,12 +319,9 @@ void stopAtKeysOfFolder(Session &session, const client::RequestDraft &draft,
 
 bool isUndoneWithSet(Session &session, const QUuid &id)
 {
-    // Ignore a 404: someone who undoes a delete may not be allowed to see the delete request, and
-    // deletes are never in a set.
-    auto response = fetchRequest(session, id);
-    if (keptOrderOf(id) || (!response && response.error().status == 404))
+    if (keptOrderOf(id))
         return false;
-    const AccessRequest request = session.orStop(std::move(response));
+    const AccessRequest request = session.orStop(fetchChange(session, id));
     // The user wants to retry this undo. Undoing its set would bring the other changes back.
     if (request.undoesId && request.status == api::RequestStatus::Failed) {
         printError(u"This request is an undo that failed. To try again, use the ID of the original "
@@ -336,7 +349,7 @@ int undoSet(Session &session, const Invocation &given, const QUuid &id,
     const bool repeatsUndos = overwrites && given.has(u"--set"_s);
     const VisibleSet set = finishedChangesOf(session, id);
     SkippedMembers skipped{.notes = SecretNotes(static_cast<std::size_t>(set.state.size)),
-                           .hidden = set.state.counts.total() - std::ssize(set.members)};
+                           .hidden = set.state.size - std::ssize(set.members)};
     RequestTargets members =
         possibleUndos(session, set, undosOf(set, draft, repeatsUndos, skipped), skipped);
     if (members.empty()) {

@@ -53,7 +53,7 @@ const QString dueOption = u"--due"_s;
 std::vector<Option> targetOptions()
 {
     std::vector<Option> options{
-        {justification, u"TEXT"_s, u"Reason, shown to approvers"_s},
+        {justification, u"TEXT"_s, u"Reason, shown to approvers and, for a change, to your team"_s},
         {alsoOption, u"SECRET"_s, u"Also submit a separate, identical request for this secret"_s,
          true},
         {projectOption, u"PROJECT"_s,
@@ -301,7 +301,7 @@ int requestUndo(Session &session, const Invocation &given)
     if (given.has(wholeSetOption) && given.has(onlyOption))
         stop(u"Use either %1 or %2."_s.arg(wholeSetOption, onlyOption));
     session.requireLogin();
-    const QUuid id = findRequest(session, given.argument(u"request"_s));
+    const QUuid id = findRequest(session, given.argument(u"request"_s), undoableRoutes);
     RequestDraft draft;
     applyRequestOptions(session, given, draft);
     if (given.has(wholeSetOption) || (!given.has(onlyOption) && isUndoneWithSet(session, id)))
@@ -328,7 +328,7 @@ Command undoCommand(std::vector<Option> options)
             u"Request to undo an executed change\n\nOnce the request is approved, an agent "
             u"restores the previous values and removes any added keys. No one sees the "
             u"values. Undo is supported for Vault, AWS, Azure and Google. Undoing a "
-            u"deletion restores the secret. If the request is in a set, the whole set is undone."_s,
+            u"deletion restores the secret. If the request is in a set, the whole set is undone. You can also undo a teammate's change: “sbctl secret history” shows its ID."_s,
         .examples = {u"sbctl request undo d68d11b5 --reason \"the shop cannot log in\""_s,
                      u"sbctl request undo 1f0c9a77 --only --reason \"wrong log level\""_s},
         .run = requestUndo};

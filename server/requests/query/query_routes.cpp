@@ -6,6 +6,7 @@
 #include "server/requests/query/request_query.h"
 #include "server/requests/query/request_timeline.h"
 #include "server/requests/query/secret_history.h"
+#include "server/requests/query/team_changes.h"
 #include "server/requests/query/waiting_routes.h"
 #include "server/requests/request_body.h"
 #include "server/requests/routes.h"
@@ -43,6 +44,23 @@ storage::RequestFilter requestFilterFrom(const Request &request)
             .mayUseEmergency = orRefuse(flagQuery(request, names::mayUseEmergency)),
             .words = search.simplified().split(u' ', Qt::SkipEmptyParts),
             .foldsSets = orRefuse(flagQuery(request, names::foldSets))};
+}
+
+storage::ChangeFilter changeFilterFrom(const Request &request)
+{
+    // The caller's permissions are checked for each match, so a prefix must not match too many.
+    constexpr qsizetype minPrefixLength = 4;
+    const storage::ChangeFilter filter{.ids = orRefuse(idPrefixQuery(request)),
+                                       .setId = orRefuse(uuidQuery(request, names::setId))};
+    if (filter.ids.has_value() == filter.setId.has_value())
+        http::refuse(core::ErrorCode::InvalidQuery,
+                     QStringLiteral("is required without set_id, and not allowed with it"),
+                     names::idPrefix);
+    if (filter.ids && request.queryText(names::idPrefix).value().size() < minPrefixLength)
+        http::refuse(core::ErrorCode::InvalidQuery,
+                     QStringLiteral("must be at least %1 characters").arg(minPrefixLength),
+                     names::idPrefix);
+    return filter;
 }
 
 } // namespace
@@ -110,17 +128,25 @@ void addSecretHistoryRoutes(Routes &routes, const services::UnitOfWork &unitOfWo
 {
     routes.get(paths::secretHistory,
                {.permission = permissions::secretList,
-                .query = {names::type, names::since, names::limit, names::cursor}},
+                .query = {names::type, names::since, names::key, names::limit, names::cursor}},
                [&](const Request &request) {
                    const storage::HistoryFilter filter{
                        .secretId = idOf(request),
                        .type = orRefuse(enumQuery<api::RequestType>(request, names::type)),
-                       .since = orRefuse(timeQuery(request, names::since))};
+                       .since = orRefuse(timeQuery(request, names::since)),
+                       .key = request.queryText(names::key)};
                    const auto list = [&](const auto &page) {
                        return orRefuse(
                            services::listSecretHistory(unitOfWork, request.call, filter, page));
                    };
                    return respondWithPage(request, list, largeRowsPerBatch);
+               });
+
+    routes.get(paths::changes,
+               {.permission = permissions::secretRequest, .query = {names::idPrefix, names::setId}},
+               [&](const Request &request) {
+                   return respondWith(orRefuse(services::listTeamChanges(
+                       unitOfWork, request.call, changeFilterFrom(request))));
                });
 }
 

@@ -231,7 +231,7 @@ storage::RequestFilter withIdParsed(Transaction &tx, const storage::RequestViewe
 }
 
 /// Marks the request that this one undoes as hidden if the caller may not see it, so that clients
-/// don't link to it. That can happen because people can undo a delete without being allowed to see
+/// don't link to it. That can happen because people can undo a change without being allowed to see
 /// it.
 void markHiddenUndone(Transaction &tx, const domain::Caller &caller, AccessRequest &request)
 {

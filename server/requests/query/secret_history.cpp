@@ -1,8 +1,11 @@
 #include "server/requests/query/secret_history.h"
 
 #include "server/inventory/secret_pages.h"
+#include "server/inventory/team_rule.h"
+#include "server/locks/lock_repository.h"
 #include "server/platform/common/sentence_text.h"
 #include "server/requests/query/summary_rules.h"
+#include "server/requests/query/team_rules.h"
 #include "server/requests/request_permissions.h"
 #include "server/requests/request_visibility.h"
 #include "server/requests/submit/undo_permission.h"
@@ -10,6 +13,8 @@
 #include "shared/api/change_text.h"
 #include "shared/api/store_rules.h"
 #include "shared/core/wording.h"
+
+#include <algorithm>
 
 namespace sb::services {
 
@@ -137,11 +142,43 @@ QString approvalText(const AccessRequest &request)
                            : u"Approved by %1."_s.arg(core::enumeration(names));
 }
 
+/// Moves `key` to the front of every list, because an entry's text only names the first few keys.
+void nameFirst(const QString &key, AccessRequest &request, storage::ReadValues &values)
+{
+    const auto isKey = [&](const QString &name) { return name == key; };
+    for (QStringList *keys : {&request.targetKeys, &request.removedKeys, &values.revealed,
+                              &values.waiting, &values.deleted})
+        std::ranges::stable_partition(*keys, isKey);
+    if (request.keyChanges)
+        std::ranges::stable_partition(request.keyChanges->keys, isKey, &api::KeyChange::keyName);
+}
+
+/// Clears or shortens the reasons of the requests that the caller only sees as a teammate.
+void limitReasons(storage::Transaction &tx, const domain::Caller &caller,
+                  const domain::ScopeTarget &place, const std::vector<storage::HistoryItem> &items,
+                  QHash<QUuid, AccessRequest> &requests)
+{
+    std::optional<bool> isLocked;
+    for (const storage::HistoryItem &item : items) {
+        const auto request = requests.find(item.id);
+        if (request == requests.end() || domain::maySee(caller, *request))
+            continue;
+        if (!isLocked)
+            isLocked =
+                domain::lockingAgentOf(storage::locks::listAt(tx, place.storeId, place.location))
+                    .has_value();
+        request->justification = item.sharesReason && !*isLocked
+                                     ? domain::withoutCopySource(request->justification)
+                                     : QString();
+    }
+}
+
 SecretHistoryEntry entryOf(storage::Transaction &tx, AccessRequest request,
-                           const storage::ReadValues &values, const domain::Caller &caller)
+                           const storage::ReadValues &values, const domain::Caller &caller,
+                           bool isOnTeam)
 {
     const HistoryKind kind = kindOf(request);
-    domain::hideUndo(caller, request);
+    domain::hideUndo(caller, request, isOnTeam);
     return {.id = request.id,
             .kind = kind,
             .at = request.finishedAt.value(),
@@ -160,7 +197,7 @@ SecretHistoryEntry entryOf(storage::Transaction &tx, AccessRequest request,
             .justification = request.justification,
             .approvalText = approvalText(request),
             .undo = request.undo,
-            .mayUndo = offersUndo(tx, caller, request)};
+            .mayUndo = offersUndo(tx, caller, request, isOnTeam)};
 }
 
 SecretHistoryEntry entryOf(const storage::HistoryItem &change)
@@ -189,19 +226,27 @@ Result<domain::Page<SecretHistoryEntry>> listSecretHistory(const UnitOfWork &uni
 {
     return unitOfWork.read(
         [&](storage::Transaction &tx) -> Result<domain::Page<SecretHistoryEntry>> {
-            if (const auto secret = findListableSecret(tx, call.actor, filter.secretId); !secret)
+            const auto secret = findListableSecret(tx, call.actor, filter.secretId);
+            if (!secret)
                 return core::failure(secret);
-            const auto items = storage::listSecretHistory(tx, viewerOf(call.actor), filter, page);
+            const bool isOnTeam = domain::isOnTeam(call.actor, secret->place);
+            auto items =
+                storage::listSecretHistory(tx, viewerOf(call.actor), isOnTeam, filter, page);
             QSet<QUuid> ids;
             for (const storage::HistoryItem &item : items.items)
                 ids.insert(item.id);
-            const auto requests = storage::requests::findWithVotes(tx, ids);
+            auto requests = storage::requests::findWithVotes(tx, ids);
+            limitReasons(tx, call.actor, secret->place, items.items, requests);
             domain::Page<SecretHistoryEntry> history{.next = items.next};
-            for (const storage::HistoryItem &item : items.items)
+            for (storage::HistoryItem &item : items.items) {
+                AccessRequest request = requests.take(item.id);
+                if (filter.key)
+                    nameFirst(*filter.key, request, item.values);
                 history.items.push_back(
                     item.outsideKind.isEmpty()
-                        ? entryOf(tx, requests.value(item.id), item.values, call.actor)
+                        ? entryOf(tx, std::move(request), item.values, call.actor, isOnTeam)
                         : entryOf(item));
+            }
             return history;
         });
 }

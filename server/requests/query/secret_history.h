@@ -7,8 +7,8 @@
 
 namespace sb::services {
 
-/// Lists the history, newest first, including only the requests that the caller may see. Returns
-/// NotFound unless secret.list covers the secret.
+/// Lists the history, newest first, including only the requests that the caller may see and, for
+/// the secret's team, everyone's changes. Returns NotFound unless secret.list covers the secret.
 [[nodiscard]] core::Result<domain::Page<api::SecretHistoryEntry>>
 listSecretHistory(const UnitOfWork &unitOfWork, const domain::CallContext &call,
                   const storage::HistoryFilter &filter, const domain::PageRequest &page);

@@ -2,18 +2,23 @@
 
 #include "server/platform/database/json_text.h"
 #include "server/requests/values/secret_wrap_repository.h"
+#include "shared/api/provider_types.h"
 
 namespace sb::storage {
 
 using namespace Qt::StringLiterals;
 
 domain::Page<HistoryItem> listSecretHistory(Transaction &tx, const RequestViewer &viewer,
-                                            const HistoryFilter &filter,
+                                            bool isOnTeam, const HistoryFilter &filter,
                                             const domain::PageRequest &page)
 {
     // Reads up to one page, in index order, for each row of the secrets table that may represent
     // the secret. For a provisional secret, the viewer may not be allowed to list the other
-    // candidate rows, so their outside changes are left out.
+    // candidate rows, so their outside changes are left out, and the viewer isn't treated as
+    // their teammate.
+    //
+    // Each member of a set had its reason checked against its own values only. So a reason is only
+    // shared if all members have the same one, and share it.
     static const QString listItems = uR"(
         WITH wanted AS (SELECT coalesce(sb_ts(:since), '-infinity') AS since, coalesce(sb_ts(:after_time), 'infinity') AS after_time, :after_id::uuid AS after_id),
         page AS (
@@ -24,8 +29,12 @@ domain::Page<HistoryItem> listSecretHistory(Transaction &tx, const RequestViewer
                    AND r.finished_at <= w.after_time AND (r.finished_at < w.after_time OR r.id < w.after_id)
                    AND (r.finished_at >= w.since OR r.type = 'read' AND EXISTS (
                        SELECT FROM secret_wraps v WHERE v.request_id = r.id AND v.consumed_by_user IS NOT NULL AND v.consumed_at >= w.since))
-                   AND (?::boolean OR r.requester_id = ?::uuid) AND )"_s +
-                                     maySeeCondition + uR"(
+                   AND (:key::text IS NULL OR jsonb_exists(r.target_keys, :key::text) OR r.target_keys = '[]'
+                        OR r.target_provider_config -> 'wholeValue' = 'true'
+                        OR r.target_keys = '["value"]' AND jsonb_exists(:with_value_key::jsonb, r.target_provider_type))
+                   AND (:team::boolean AND r.type = 'patch' AND (SELECT sb_secret_id(same.id) = sb_secret_id(:secret))
+                        OR (?::boolean OR r.requester_id = ?::uuid) AND )"_s +
+                                     maySeeCondition + uR"()
                  ORDER BY r.finished_at DESC FETCH FIRST (:rows::bigint) ROWS WITH TIES)
                 UNION ALL
                 (SELECT c.id, c.noticed_at, NULL, c.kind, c.acknowledged_by, c.acknowledged_at FROM outside_changes c
@@ -34,7 +43,11 @@ domain::Page<HistoryItem> listSecretHistory(Transaction &tx, const RequestViewer
                  ORDER BY c.noticed_at DESC, c.id DESC LIMIT :rows)) AS item
             ORDER BY item.at DESC, item.id DESC LIMIT :rows)
         SELECT page.id, page.at, page.outside_kind, page.acknowledged_at, fates.*,
-               (SELECT coalesce(nullif(u.display_name, ''), u.email) FROM users u WHERE u.id = page.acknowledged_by) AS acknowledged_by
+               (SELECT coalesce(nullif(u.display_name, ''), u.email) FROM users u WHERE u.id = page.acknowledged_by) AS acknowledged_by,
+               :team::boolean AND coalesce((
+                   SELECT r.shares_reason AND NOT EXISTS (
+                       SELECT FROM sb_set_members(r.set_id) AS m WHERE NOT m.shares_reason OR m.justification <> r.justification)
+                   FROM access_requests r WHERE r.id = page.id), false) AS shares_reason
         FROM page CROSS JOIN LATERAL (
             SELECT jsonb_agg(key_name ORDER BY key_name) FILTER (WHERE is_revealed) AS revealed,
                    min(consumed_at) FILTER (WHERE is_revealed) AS first_reveal_at,
@@ -45,6 +58,9 @@ domain::Page<HistoryItem> listSecretHistory(Transaction &tx, const RequestViewer
                                      isRevealable + uR"() AS is_waiting
                   FROM secret_wraps w WHERE page.request_type = 'read' AND w.request_id = page.id AND w.superseded_at IS NULL) AS kept) AS fates
         ORDER BY page.at DESC, page.id DESC)"_s;
+
+    static const auto withValueKey =
+        jsonText(api::providerTypesWith(&api::ProviderType::hasValueKey));
 
     // Most requesters can only see their own requests. This flag lets the query skip the costly
     // scope check for them, which would otherwise run on every request of a busy secret.
@@ -57,6 +73,9 @@ domain::Page<HistoryItem> listSecretHistory(Transaction &tx, const RequestViewer
                                                   {"after_id", afterId},
                                                   {"secret", filter.secretId},
                                                   {"type", filter.type},
+                                                  {"key", filter.key},
+                                                  {"with_value_key", withValueKey},
+                                                  {"team", isOnTeam},
                                                   seesOthers,
                                                   viewer.userId,
                                                   viewer.readAll,
@@ -77,9 +96,27 @@ domain::Page<HistoryItem> listSecretHistory(Transaction &tx, const RequestViewer
                                           .firstRevealAt = row.optionalTime("first_reveal_at"_L1),
                                           .waiting = row.textList("waiting"_L1),
                                           .waitingUntil = row.optionalTime("waiting_until"_L1),
-                                          .deleted = row.textList("deleted"_L1)}});
+                                          .deleted = row.textList("deleted"_L1)},
+                               .sharesReason = row.flag("shares_reason"_L1)});
     }
     return found;
+}
+
+QList<QUuid> listFinishedChanges(Transaction &tx, const ChangeFilter &filter)
+{
+    static const QString pattern = uR"(
+        SELECT r.id FROM access_requests r
+        WHERE %1 AND r.type = 'patch' AND (r.status = 'executed' OR r.outcome = 'unknown')
+        ORDER BY r.created_at, r.id)"_s;
+    static const QString listByIds = pattern.arg(u"r.id BETWEEN ? AND ?"_s);
+    static const QString listBySet = pattern.arg(u"r.set_id = ?"_s);
+
+    const auto rows = filter.ids ? tx.query(listByIds, {filter.ids->first, filter.ids->last})
+                                 : tx.query(listBySet, {filter.setId});
+    QList<QUuid> ids;
+    for (const Row &row : rows)
+        ids.append(row.uuid("id"_L1));
+    return ids;
 }
 
 } // namespace sb::storage

@@ -329,8 +329,9 @@ void addUndoToThread(std::vector<api::TimelineEvent> &thread, const AccessReques
                             .status = u"success"_s,
                             .text = u"The %1 was undone."_s.arg(
                                 request.deletesSecret ? u"deletion"_s : nounOfPatch(request))};
-    if (undo.requestId) {
+    if (undo.requestId)
         line.data.insert(u"undo_id"_s, core::toText(*undo.requestId));
+    if (!undo.requesterName.isEmpty()) {
         line.text = u"The %1 was undone at the request of %2."_s.arg(
             request.deletesSecret ? u"deletion"_s : nounOfPatch(request), undo.requesterName);
     }

@@ -1,7 +1,6 @@
 #include "server/requests/submit/delete_rules.h"
 
-#include "server/policies/coverage/requirement_losses.h"
-#include "server/requests/decide/approval_rules.h"
+#include "server/requests/submit/undo_rules.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/store_rules.h"
 
@@ -37,15 +36,6 @@ QString whyNoDelete(const DeleteFacts &secret)
                u"If the secret has no value, it has no version and must be deleted directly in the "
                u"store."_s;
     return {};
-}
-
-/// Returns the requirements by which a delete and its restore are compared. The emergency role is
-/// left out: a delete never has that role, so a restore that has it would always look weaker.
-api::Workflow requirementsIn(const Snapshot &rules)
-{
-    api::Workflow workflow = requirementsOf(rules);
-    workflow.emergencyRoleId.reset();
-    return workflow;
 }
 
 } // namespace
@@ -93,16 +83,9 @@ void bindRestore(AccessRequest &restore, const AccessRequest &deletion)
     if (restore.targetVersion == deletion.targetVersion)
         restore.targetVersionCreatedAt = deletion.targetVersionCreatedAt;
     restore.overwriteNewer.reset();
-    Snapshot &today = restore.snapshot;
-    restore.hasWeakerRule =
-        !lossesOf(requirementsIn(deletion.snapshot), requirementsIn(today), RequestType::Patch)
-             .isEmpty();
-    // Require at least one approval. Rules are often removed when a service is retired, and its
-    // secret must not come back unapproved.
-    if (restore.hasWeakerRule && approvesItself(today)) {
-        today.minApprovers = 1;
-        today.allowSelfApproval = deletion.snapshot.allowSelfApproval;
-    }
+    // Rules are often removed when a service is retired, and its secret must not come back
+    // unapproved.
+    guardAgainstWeakerRule(restore, deletion);
 }
 
 QString deletedVersionOf(const api::AccessRequest &deletion)

@@ -3,6 +3,7 @@
 #include "server/inventory/secret_identity_repository.h"
 #include "server/platform/common/not_found.h"
 #include "server/requests/decide/comment_rules.h"
+#include "server/requests/query/team_rules.h"
 #include "server/requests/request_audit.h"
 #include "server/requests/request_permissions.h"
 #include "server/requests/request_transitions.h"
@@ -149,6 +150,7 @@ Result<AuditEvent> RequestCorrection::withdraw(Transaction &tx, const domain::Ca
     }
     if (const auto typed = keepValueTypes(*corrected, correction); !typed)
         return failure(typed);
+    correction.sharesReason = domain::mayShareReason(correction, *corrected);
     auto metadata = m_stop.end(tx, *corrected, domain::RequestStatus::Cancelled);
     if (!metadata)
         return refusedCorrection(metadata.error(), id);

@@ -1,9 +1,9 @@
 #include "server/requests/submit/request_undo.h"
 
 #include "server/platform/common/not_found.h"
+#include "server/requests/query/team_changes.h"
 #include "server/requests/request_audit.h"
 #include "server/requests/request_permissions.h"
-#include "server/requests/submit/undo_permission.h"
 #include "server/requests/submit/undo_rules.h"
 
 namespace sb::services {
@@ -20,8 +20,11 @@ Result<AccessRequest> RequestUndo::findUndoable(Transaction &tx, const domain::C
     auto request = storage::requests::find(tx, id);
     if (!request)
         return notVisible(u"request");
-    const bool mayRestore = mayRepeatDelete(tx, call.actor, *request);
-    if (!mayRestore && !domain::maySee(call.actor, *request))
+    const bool maySee = domain::maySee(call.actor, *request);
+    const bool needsTeam =
+        !maySee || !domain::checkMayRequest(call.actor, domain::placeOf(*request));
+    const bool actsAsTeammate = needsTeam && isTeamChange(tx, call.actor, *request);
+    if (!maySee && !actsAsTeammate)
         return notVisible(u"request");
     // The error below would advise undoing the later delete. That can't work if the secret has been
     // recreated, so check for that first.
@@ -30,8 +33,8 @@ Result<AccessRequest> RequestUndo::findUndoable(Transaction &tx, const domain::C
         if (const auto isFree = later ? domain::checkNameIsFree(*later) : Result<void>(); !isFree)
             return failure(isFree);
     }
-    const auto may = mayRestore ? domain::checkCanBeUndone(*request)
-                                : domain::checkMayUndo(*request, call.actor);
+    const auto may = actsAsTeammate ? domain::checkTeammateMayUndo(*request, call.actor)
+                                    : domain::checkMayUndo(*request, call.actor);
     if (!may && may.error().code == core::ErrorCode::MissingPermission)
         return auditedRefusal(may.error(), u"request.submit"_s, requestResource(id), id);
     if (!may)

@@ -15,8 +15,8 @@ public:
     {}
 
     /// Returns NotFound if the caller cannot see the request, and the errors of
-    /// domain::checkMayUndo. A caller who may request a secret's deletion may also undo deletes of
-    /// that secret, even if they cannot see them.
+    /// domain::checkMayUndo. The secret's team may undo its finished changes, even if they cannot
+    /// see the requests.
     [[nodiscard]] core::Result<api::UndoPreview> preview(const domain::CallContext &call,
                                                          const QUuid &id) const;
 

@@ -1,6 +1,6 @@
 #include "server/requests/submit/undo_permission.h"
 
-#include "server/inventory/secret_pages.h"
+#include "server/requests/query/team_changes.h"
 #include "server/requests/request_permissions.h"
 #include "server/requests/submit/secret_place.h"
 #include "server/requests/submit/undo_rules.h"
@@ -24,23 +24,15 @@ bool maySubmitUndo(storage::Transaction &tx, const domain::Caller &caller,
 
 } // namespace
 
-bool mayRepeatDelete(storage::Transaction &tx, const domain::Caller &caller,
-                     const domain::AccessRequest &request)
-{
-    if (!domain::mayHaveDeleted(request))
-        return false;
-    const auto secret = findListableSecret(tx, caller, request.secretId.value());
-    return secret && domain::checkMayRequest(caller, secret->place);
-}
-
 bool offersUndo(storage::Transaction &tx, const domain::Caller &caller,
-                const domain::AccessRequest &request)
+                const domain::AccessRequest &request, std::optional<bool> isOnTeam)
 {
     if (request.undo || !domain::checkCanBeUndone(request))
         return false;
     const bool mayAsk =
         (domain::maySee(caller, request) && domain::checkMayUndo(request, caller)) ||
-        mayRepeatDelete(tx, caller, request);
+        (domain::checkTeammateMayUndo(request, caller) &&
+         (isOnTeam ? *isOnTeam : isTeamChange(tx, caller, request)));
     return mayAsk && (!request.deletesSecret || maySubmitUndo(tx, caller, request));
 }
 

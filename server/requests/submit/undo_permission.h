@@ -7,14 +7,10 @@
 
 namespace sb::services {
 
-/// Whether the request deleted, or may have deleted, a secret whose deletion the caller could
-/// request today. If so, the caller may request an undo even if they cannot see the request.
-[[nodiscard]] bool mayRepeatDelete(storage::Transaction &tx, const domain::Caller &caller,
-                                   const domain::AccessRequest &request);
-
-/// Returns `may_undo` for a request that the caller may read. Queries the database only for a
-/// delete.
+/// Returns `may_undo` for a request that the caller may read, or sees in the secret's history. Pass
+/// `isOnTeam` if it's already known whether the caller is on the secret's team.
 [[nodiscard]] bool offersUndo(storage::Transaction &tx, const domain::Caller &caller,
-                              const domain::AccessRequest &request);
+                              const domain::AccessRequest &request,
+                              std::optional<bool> isOnTeam = {});
 
 } // namespace sb::services

@@ -2,8 +2,10 @@
 
 #include "server/platform/common/permission_rules.h"
 #include "server/platform/common/scope_match.h"
+#include "server/policies/coverage/requirement_losses.h"
 #include "server/requests/decide/approval_rules.h"
-#include "server/requests/query/patch_outcome.h"
+#include "server/requests/query/team_rules.h"
+#include "server/requests/request_permissions.h"
 #include "server/requests/submit/delete_rules.h"
 #include "shared/api/change_text.h"
 #include "shared/api/provider_types.h"
@@ -25,7 +27,7 @@ QString whyNoRestore(const AccessRequest &deletion)
     if (deletion.status == RequestStatus::Approved)
         return u"No agent has reported a result for this deletion yet. Withdraw the request, or "
                u"undo it once it has finished."_s;
-    if (!mayHaveDeleted(deletion))
+    if (!isFinishedChange(deletion))
         return u"This request did not delete anything, so there is nothing to undo."_s;
     if (deletion.undo)
         return u"This deletion has already been undone."_s;
@@ -73,13 +75,16 @@ QString whyNoUndo(const AccessRequest &request)
     return {};
 }
 
-} // namespace
-
-bool mayHaveDeleted(const AccessRequest &request)
+/// Returns the requirements by which a request and its undo are compared. The emergency role is
+/// left out: a delete never has that role, so a restore that has it would always look weaker.
+api::Workflow requirementsIn(const Snapshot &rules)
 {
-    return request.deletesSecret &&
-           (request.status == RequestStatus::Executed || request.outcome == unknownOutcome);
+    api::Workflow workflow = requirementsOf(rules);
+    workflow.emergencyRoleId.reset();
+    return workflow;
 }
+
+} // namespace
 
 core::Result<void> checkNameIsFree(const AccessRequest &deletion)
 {
@@ -108,6 +113,28 @@ core::Result<void> checkMayUndo(const AccessRequest &request, const Caller &acto
             core::ErrorCode::MissingPermission,
             u"You need the permission secret.request to undo a change to this secret."_s);
     return {};
+}
+
+core::Result<void> checkTeammateMayUndo(const AccessRequest &request, const Caller &teammate)
+{
+    // Undoing a signed change takes its order, which contains the reason.
+    if (request.isSigned() && !maySee(teammate, request))
+        return core::failure(core::ErrorCode::WrongState,
+                             u"This change was made with a signed order, which you don't have "
+                             u"permission to see. Ask its requester to undo it."_s);
+    return checkCanBeUndone(request);
+}
+
+void guardAgainstWeakerRule(AccessRequest &undo, const AccessRequest &undone)
+{
+    Snapshot &today = undo.snapshot;
+    undo.hasWeakerRule =
+        !lossesOf(requirementsIn(undone.snapshot), requirementsIn(today), RequestType::Patch)
+             .isEmpty();
+    if (undo.hasWeakerRule && approvesItself(today)) {
+        today.minApprovers = 1;
+        today.allowSelfApproval = undone.snapshot.allowSelfApproval;
+    }
 }
 
 QJsonObject undoneOf(const AccessRequest &request)

@@ -7,9 +7,6 @@
 
 namespace sb::domain {
 
-/// Whether the request is a delete that an agent executed or may have executed.
-[[nodiscard]] bool mayHaveDeleted(const AccessRequest &request);
-
 /// Returns WrongState if another secret is known to exist under the deleted secret's name.
 [[nodiscard]] core::Result<void> checkNameIsFree(const AccessRequest &deletion);
 
@@ -19,6 +16,14 @@ namespace sb::domain {
 /// Returns MissingPermission if the actor may not request the secret, and WrongState with the
 /// reason if nobody can undo the request. Call this function only if the actor may see the request.
 [[nodiscard]] core::Result<void> checkMayUndo(const AccessRequest &request, const Caller &actor);
+
+/// Like checkMayUndo(), for someone who is on the secret's team but may not see the request.
+[[nodiscard]] core::Result<void> checkTeammateMayUndo(const AccessRequest &request,
+                                                      const Caller &teammate);
+
+/// Marks a new undo whose workflow is weaker than the one used for `undone`, and makes it need at
+/// least one approval. The undo's snapshot must already contain the current workflow.
+void guardAgainstWeakerRule(AccessRequest &undo, const AccessRequest &undone);
 
 /// Returns AccessRequest::undone for the undo of `request`. `request` must have passed
 /// checkCanBeUndone.

@@ -594,9 +594,9 @@ private Q_SLOTS:
             QCOMPARE(changeCount(), before);
         }
         const auto terminal = m_site->open("developer", ofSet);
-        VERIFY_SHOWS(terminal, u"Reason (shown to approvers):"_s);
+        VERIFY_SHOWS(terminal, u"Reason (your team may see it):"_s);
         terminal->type("It's s3cr3t-t0ken\n");
-        VERIFY_SHOWS(terminal, u"The reason contains"_s, u"Reason (shown to approvers):"_s);
+        VERIFY_SHOWS(terminal, u"The reason contains"_s, u"Reason (your team may see it):"_s);
         QCOMPARE(changeCount(), before);
         terminal->type("OPS-1\n");
         QCOMPARE(terminal->exitCode(), 0);

@@ -605,7 +605,7 @@ private Q_SLOTS:
                 m_fixture->environmentOf(m_developer));
         };
         const auto asking = captured(u"crm/prod/db"_s);
-        QVERIFY2(asking->hasNext("Reason (shown to approvers): "), asking->shown());
+        QVERIFY2(asking->hasNext("Reason (your team may see it): "), asking->shown());
         asking->type("typed aside\n");
         QVERIFY2(asking->hasNext("Requested") && asking->hasNext("got []"), asking->shown());
         QCOMPARE(

@@ -232,7 +232,7 @@ private Q_SLOTS:
         for (
             const QString &part :
             {u"store: +cli-site"_s, u"secret: +shop/db\n(state: .*\n)?\n*Keys\n"_s,
-             u"requests need: +1 approval"_s, u"You can only see your own requests."_s,
+             u"requests need: +1 approval"_s, u"Other people's reads aren't shown."_s,
              u"  DB_URL +last set by a request"_s, u"Open requests\n"_s + waiting.first(8),
              u"Running accesses\n"_s + access.first(8),
              u"History\n.* saw “DB_URL”.\n +Revealed on .*\n +Request %1. Approved by .*\n +Reason: rotation"_s
@@ -260,7 +260,7 @@ private Q_SLOTS:
             QCOMPARE(admin(command + u" --since 2099-01-01 -o json"_s).out.trimmed(), "[\n]"_ba);
         }
         VERIFY_MATCH(developer(u"secret history shop/tls"_s).ending(),
-                     u"You can only see your own requests."_s);
+                     u"Other people's reads aren't shown."_s);
         const QString timeline = shown(u"request timeline "_s + id).simplified();
         QVERIFY2(timeline.contains(u"created the request."_s) && !timeline.contains(u"job."_s),
                  qPrintable(timeline));

@@ -317,7 +317,7 @@ private Q_SLOTS:
             admin(u"workflow update strict --justification-pattern NEW-[0-9]+ --yes"_s).exitCode,
             0);
         carryOutNewest();
-        QVERIFY2(terminal.hasNext("(shown to approvers):"), terminal.shown());
+        QVERIFY2(terminal.hasNext("(your team may see it):"), terminal.shown());
         QCOMPARE(developer(u"change shop/other --generate USER --reason x"_s).exitCode, 0);
         carryOutNewest();
         terminal.type("NEW-1\n");
@@ -338,7 +338,7 @@ private Q_SLOTS:
             admin(u"workflow update ticket --justification-pattern NEW-[0-9]+ --yes"_s).exitCode,
             0);
         carryOutNewest();
-        QVERIFY2(terminal.hasNext("(shown to approvers):"), terminal.shown());
+        QVERIFY2(terminal.hasNext("(your team may see it):"), terminal.shown());
         terminal.type("\x03");
         QVERIFY2(terminal.hasNext("was withdrawn"), terminal.shown());
         QCOMPARE(newest()[u"status"].toString(), u"cancelled"_s);
@@ -437,7 +437,7 @@ private Q_SLOTS:
                               m_fixture->environmentOf(person));
             if (terminal.has(question))
                 terminal.type(typed);
-            if (person == m_developer && typed == "y\n" && terminal.has("(shown to approvers):"))
+            if (person == m_developer && typed == "y\n" && terminal.has("(your team may see it):"))
                 terminal.type("retired\n");
             const int code = terminal.exitCode();
             return u"%1 %2"_s.arg(code).arg(terminal.lines().join(u' '));
@@ -456,9 +456,9 @@ private Q_SLOTS:
                      u"^0 "_s);
         QCOMPARE(developer(u"request watch "_s + id).exitCode, 0);
         QVERIFY(!QFile::exists(m_fixture->programs.filePath(u"shop/older"_s)));
-        VERIFY_MATCH(
-            runWithPrompt(m_developer, u"request undo "_s + id, "(shown to approvers):", "back\n"),
-            u"^0 .*restore shop/older"_s);
+        VERIFY_MATCH(runWithPrompt(m_developer, u"request undo "_s + id,
+                                   "(your team may see it):", "back\n"),
+                     u"^0 .*restore shop/older"_s);
     }
 
     /// The last one, because names without a store mean something else beside a second store.

@@ -142,7 +142,7 @@ private Q_SLOTS:
                      change->hasNext("The entries do not match. Try again.") &&
                      typeAtPrompt(*change, "Value for PASSWORD: ", "new-value") &&
                      typeAtPrompt(*change, "again: ", "new-value") &&
-                     typeAtPrompt(*change, "Reason (shown to approvers): ", "rotation"),
+                     typeAtPrompt(*change, "Reason (your team may see it): ", "rotation"),
                  change->shown());
         VERIFY_MATCH(endOf(change), u"exit 0$"_s);
         VERIFY_MATCH(endOf(open(m_approver, u"show "_s + newestId())),
@@ -151,7 +151,7 @@ private Q_SLOTS:
         VERIFY_MATCH(endOf(open(m_developer, u"request watch"_s)), u"exit 0$"_s);
 
         const auto read = open(m_developer, u"read shop/db PASSWORD"_s);
-        QVERIFY2(typeAtPrompt(*read, "Reason (shown to approvers): ", "check") &&
+        QVERIFY2(typeAtPrompt(*read, "Reason (your team may see it): ", "check") &&
                      read->has("Pending"),
                  read->shown());
         QCOMPARE(m_fixture->runLine(m_approver, u"approve "_s + newestId()).exitCode, 0);

@@ -86,7 +86,7 @@ private Q_SLOTS:
         const auto change = m_site->open(u"change /shop/prod/ DB_USER db_password --wait"_s);
         QVERIFY2(enterTwice(*change, "Value for DB_USER", "ada") &&
                      enterTwice(*change, "Value for db_password", "s3cret") &&
-                     replyTo(*change, "Reason (shown to approvers): ", "OPS-1") &&
+                     replyTo(*change, "Reason (your team may see it): ", "OPS-1") &&
                      change->hasNext("change 2 secrets in params:/shop/prod/") &&
                      change->hasNext("Nothing is written until both secrets are approved."),
                  change->shown());

@@ -187,7 +187,7 @@ private Q_SLOTS:
         test::typeInto(page, u"quickFilter"_s, u"password"_s);
         QTRY_COMPARE(bannerOf(page, u"listNote"_s).text(), u"Keys are unknown for 2 secrets."_s);
         QTRY_VERIFY(
-            test::sectionIn(page, u"history"_s).contains(u"You can only see your own requests."_s));
+            test::sectionIn(page, u"history"_s).contains(u"Other people's reads aren't shown."_s));
     }
 
     void checkedKeysPrefillChangeAndReadForms()

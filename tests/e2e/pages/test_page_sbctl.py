@@ -17,7 +17,7 @@ class Sbctl(DailyUse):
         self.follow(login, typed_answers=[("assword", PASSWORD)])
 
         find, show, change, read, run = daily.commands.splitlines()
-        reason = ("Reason (shown to approvers): ", "rotation")
+        reason = ("Reason (your team may see it): ", "rotation")
         self.assertIn("shop/stripe", self.type(find, "dora"))
         self.look_up_keys("shop/db")
         self.assertIn("PASSWORD", self.type(show, "dora"))

@@ -117,6 +117,7 @@ const std::map<QByteArray, QString> &gates()
         {"POST /api/v1/requests/{id}/approve", u"bearer"_s},
         {"POST /api/v1/requests/{id}/reject", u"bearer"_s},
         {"POST /api/v1/requests/{id}/cancel", u"bearer"_s},
+        {"GET /api/v1/changes", u"secret.request"_s},
         {"GET /api/v1/requests/{id}/undo", u"secret.request"_s},
         {"POST /api/v1/requests/{id}/undo", u"secret.request"_s},
         {"POST /api/v1/requests/{id}/emergency", u"bearer"_s},

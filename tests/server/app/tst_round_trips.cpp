@@ -86,6 +86,7 @@ const std::vector<CountedRead> &countedReads()
         {"/api/v1/requests/{id}/timeline", "request", 4},
         {"/api/v1/requests/{id}/comments", "request", 4},
         {"/api/v1/requests/{id}/undo", "executed", 4},
+        {"/api/v1/changes?id_prefix={id}", "executed", 8},
         {"/api/v1/wanted-values", "", 2},
         {"/api/v1/requests/{id}/wraps", "request", 4},
         {"/api/v1/requests/{id}/gitops", "request", 4},

@@ -24,7 +24,7 @@ private Q_SLOTS:
     void secretAccessDependsOnScopeAndPermission();
     void keySearchRequiresListPermissionOnSecret();
     void requestHidesExistingKeysUnlessUserMaySeeSecret();
-    void secretHistoryListsOnlyVisibleRequests();
+    void teammateSeesChangeOnlyInHistory();
     void undoIdAndRequesterAreShownOnlyToAuthorizedUsers();
 
 private:
@@ -150,7 +150,7 @@ void TestSecretMatrix::requestHidesExistingKeysUnlessUserMaySeeSecret()
     }
 }
 
-void TestSecretMatrix::secretHistoryListsOnlyVisibleRequests()
+void TestSecretMatrix::teammateSeesChangeOnlyInHistory()
 {
     BrokerFixture &fixture = *m_fixture;
     fixture.addUser(u"neighbour"_s, {u"developer"_s});
@@ -164,12 +164,11 @@ void TestSecretMatrix::secretHistoryListsOnlyVisibleRequests()
 
     for (const QString &who : {u"developer"_s, u"approver"_s, u"auditor"_s, u"neighbour"_s}) {
         const bool maySee = who != "neighbour"_L1;
-        for (const QString &path :
-             {u"/api/v1/secrets/%1/history"_s, u"/api/v1/requests?secret_id=%1"_s}) {
-            const Reply reply = fixture.get(path.arg(m_secret), who);
-            QCOMPARE(reply.status, 200);
-            QCOMPARE(reply.json().toArray().size(), maySee ? 1 : 0);
-        }
+        const Reply listed = fixture.get(u"/api/v1/requests?secret_id="_s + m_secret, who);
+        QCOMPARE(listed.status, 200);
+        QCOMPARE(listed.json().toArray().size(), maySee ? 1 : 0);
+        const Reply history = fixture.get(u"/api/v1/secrets/%1/history"_s.arg(m_secret), who);
+        QCOMPARE(history.json()[0][u"may_open_request"], maySee);
         const Reply shown = fixture.get(u"/api/v1/jobs/"_s + job, who);
         QCOMPARE(shown.status, 200);
         QCOMPARE(shown.body.contains(m_secret.toLatin1()), maySee);
@@ -203,9 +202,18 @@ void TestSecretMatrix::undoIdAndRequesterAreShownOnlyToAuthorizedUsers()
              {path, u"/api/v1/requests"_s, u"/api/v1/secrets/%1/history"_s.arg(m_secret)}) {
             const QByteArray body = fixture.get(shown, who).body;
             QVERIFY2(body.contains(R"("undo":{"at")"), body.constData());
-            QCOMPARE(body.contains(undo.toLatin1()), maySee);
-            QCOMPARE(body.contains(R"("owner)"), maySee);
+            // In the history, a teammate sees the executed undo as a change of its own.
+            QCOMPARE(body.contains(undo.toLatin1()), maySee || shown.endsWith(u"/history"));
+            QVERIFY(body.contains(R"("owner)"));
         }
+    }
+    // Without secret.list, the requester isn't on the secret's team.
+    fixture.sql(
+        "UPDATE roles SET permissions = permissions - 'secret.list' WHERE name = 'developer'");
+    for (const QString &shown : {path, u"/api/v1/requests"_s, QString(path + u"/timeline"_s)}) {
+        const Reply reply = fixture.get(shown, u"developer"_s);
+        QCOMPARE(reply.status, 200);
+        QVERIFY2(!reply.body.contains("owner"), reply.body.constData());
     }
 }
 

@@ -301,8 +301,16 @@ private Q_SLOTS:
         const auto note = [&](const QString &who) {
             return m_fixture->read(m_path + u"/details"_s, who)[u"history_note"].toString();
         };
-        QCOMPARE(note(u"developer"_s), u"You can only see your own requests."_s);
+        QCOMPARE(note(u"developer"_s), u"Other people's reads aren't shown."_s);
         QCOMPARE(note(u"lead"_s),
+                 u"Other people's reads are only shown if you can approve them."_s);
+        m_fixture->sql(
+            R"(INSERT INTO roles (name, permissions) VALUES ('lister', '["secret.list"]'))");
+        m_fixture->addUser(u"lister"_s, {u"lister"_s});
+        m_fixture->grant(m_fixture->addUser(u"voter"_s, {u"lister"_s}), u"approver"_s,
+                         R"({"secret_ref_prefix":"hr/"})");
+        QCOMPARE(note(u"lister"_s), u"You can only see your own requests."_s);
+        QCOMPARE(note(u"voter"_s),
                  u"You can only see your own requests and those you can approve."_s);
         QCOMPARE(note(u"auditor"_s), QString());
         m_fixture->sql(

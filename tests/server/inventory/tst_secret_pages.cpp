@@ -180,9 +180,11 @@ void TestSecretPages::historyListsChangesReadsAndUndos()
 void TestSecretPages::historyListsOnlyRequestsVisibleToCaller()
 {
     change({u"A"_s});
+    readA();
     m_fixture->addUser(u"colleague"_s, {u"developer"_s});
-    QCOMPARE(m_fixture->read(m_path + u"/history"_s, u"colleague"_s), QJsonValue(QJsonArray()));
-    QCOMPARE(m_fixture->read(m_path + u"/history"_s, u"auditor"_s).toArray().size(), 1);
+    QCOMPARE(eachOf(m_fixture->read(m_path + u"/history"_s, u"colleague"_s), u"kind"_s),
+             QStringList{u"changed"_s});
+    QCOMPARE(m_fixture->read(m_path + u"/history"_s, u"auditor"_s).toArray().size(), 2);
     m_fixture->grant(m_fixture->addUser(u"stranger"_s), u"developer"_s,
                      R"({"secret_ref_prefix":"hr/"})");
     for (const QString &part : {u"/history"_s, u"/details"_s})

@@ -101,7 +101,8 @@ private Q_SLOTS:
     void initTestCase()
     {
         m_fixture = std::make_unique<BrokerFixture>();
-        m_fixture->addUser(u"neighbour"_s, {u"developer"_s});
+        m_fixture->grant(m_fixture->addUser(u"neighbour"_s), u"developer"_s,
+                         R"({"secret_ref_prefix":"other/"})");
         m_fixture->grant(m_fixture->addUser(u"elsewhere"_s, {u"auditor"_s}), u"developer"_s,
                          R"({"secret_ref_prefix":"other/"})");
         m_agent = m_fixture->mintAgent();
