@@ -135,6 +135,9 @@ Tone historyTone(const SecretHistoryEntry &entry)
 
 QString summaryOfEntry(const SecretHistoryEntry &entry)
 {
+    if (entry.undo && !entry.undo->requesterName.isEmpty())
+        return tr("%1 Undone %2 by %3.")
+            .arg(entry.text, relativeText(entry.undo->at), oneLine(entry.undo->requesterName));
     if (entry.undo)
         return tr("%1 Undone %2.").arg(entry.text, relativeText(entry.undo->at));
     return u"%1 %2"_s.arg(entry.text, api::withLocalTimes(entry.laterText)).trimmed();
@@ -294,7 +297,9 @@ TimelineEntry stepOfHistory(const SecretHistoryEntry &entry, const Callback &ope
     // Also show the email address, because people can choose any name.
     if (name != entry.requesterEmail)
         step.title.add(u' ' + entry.requesterEmail, Emphasis::Muted);
-    step.title.add(summary.mid(name.size()) + u' ').addLink(tr("Show request"), open);
+    step.title.add(summary.mid(name.size()));
+    if (entry.mayOpenRequest)
+        step.title.add(u" "_s).addLink(tr("Show request"), open);
     step.note =
         Sentence()
             .addItem(entry.justification.isEmpty() ? QString()
@@ -302,10 +307,13 @@ TimelineEntry stepOfHistory(const SecretHistoryEntry &entry, const Callback &ope
             .addItem(withoutFullStop(entry.approvalText))
             .text;
     if (entry.mayUndo)
-        step.action = {.name = u"undo"_s,
-                       .text = tr("Undo…"),
-                       .run = undo,
-                       .what = tr("Request to revert the keys to their state before this change")};
+        step.action = {
+            .name = u"undo"_s,
+            .text = entry.setId ? tr("Undo set…") : tr("Undo…"),
+            .run = undo,
+            .what = entry.setId
+                        ? tr("Request to revert this secret, or all that its set changed")
+                        : tr("Request to revert the keys to their state before this change")};
     return step;
 }
 

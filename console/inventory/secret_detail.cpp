@@ -351,8 +351,14 @@ Section SecretDetail::history()
     }
     for (const api::SecretHistoryEntry &entry : entries->items) {
         const QUuid id = entry.requestId.value_or(QUuid());
-        section.steps.push_back(stepOfHistory(entry, m_page.linkTo(u"inbox"_s, core::toText(id)),
-                                              [this, id] { undo(id); }));
+        const auto undoEntry = [this, id, entry] {
+            if (entry.mayOpenRequest)
+                undo(id);
+            else
+                undoTeamChange(entry);
+        };
+        section.steps.push_back(
+            stepOfHistory(entry, m_page.linkTo(u"inbox"_s, core::toText(id)), undoEntry));
     }
     section.action = {
         .name = u"wholeHistory"_s,
@@ -457,6 +463,28 @@ void SecretDetail::undo(const QUuid &requestId)
                                     {.text = problemText(members.error()), .tone = Tone::Bad});
                         });
     });
+}
+
+void SecretDetail::undoTeamChange(const api::SecretHistoryEntry &entry)
+{
+    using Changes = client::ApiResult<client::Page<api::FinishedChange>>;
+    const auto open = [this, id = entry.id](const Changes &changes) {
+        if (!changes)
+            return m_page.showNotice({.text = problemText(changes.error()), .tone = Tone::Bad});
+        SetMembers members;
+        for (const api::FinishedChange &change : changes->items)
+            members.push_back(change.asRequest());
+        const auto chosen = std::ranges::find(members, id, &api::AccessRequest::id);
+        if (chosen == members.end())
+            return m_page.showNotice(
+                {.text = tr("You can no longer undo this change."), .tone = Tone::Bad});
+        inboxBeside(m_page).undo(*chosen, members);
+    };
+    const client::RequestApi &requests = m_context.session.requests();
+    if (entry.setId)
+        requests.changesOfSet(*entry.setId, m_undoCall, open);
+    else
+        requests.changesById(core::toText(entry.id), m_undoCall, open);
 }
 
 void SecretDetail::acknowledge()

@@ -58,6 +58,8 @@ private:
     void requestDelete();
     void undoDelete();
     void undo(const QUuid &requestId);
+    /// For a change whose request the user can't open.
+    void undoTeamChange(const api::SecretHistoryEntry &entry);
     void acknowledge();
     void editWatch();
 

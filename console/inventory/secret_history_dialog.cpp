@@ -51,7 +51,7 @@ public:
                 fetch(m_cursor);
         });
         connect(&m_panel->view(), &TableView::currentSourceRowChanged, open, [this, open](int row) {
-            open->setEnabled(row >= 0 && m_entries->at(row).requestId);
+            open->setEnabled(row >= 0 && m_entries->at(row).mayOpenRequest);
         });
         connect(&m_panel->view(), &TableView::rowActivated, open, &QPushButton::click);
         connect(open, &QPushButton::clicked, &page, [this, &page] {

@@ -1,7 +1,7 @@
 // The dialog for requesting a secret's deletion.
 import {Problem, call, poster} from './api.js';
 import {h} from './dom.js';
-import {Slip, ask, field, messageOf} from './forms.js';
+import {Slip, ask, field, messageOf, reasonHint} from './forms.js';
 import {follow} from './notices.js';
 import {warningRemarks, warningText, withLocalTimes} from './request_text.js';
 import {navigate} from './router.js';
@@ -31,7 +31,7 @@ export async function requestDelete(secret) {
       '. You can restore the secret by undoing the deletion.'),
     ...warningRemarks(preview),
     preview.approval_text && h('p', {class: `note ${preview.is_production ? 'production' : 'plain'}`}, withLocalTimes(preview.approval_text)),
-    field('Reason', justification, preview.justification_hint ?? 'Shown to approvers and in the audit trail. Don\'t include secrets.')];
+    field('Reason', justification, [preview.justification_hint, reasonHint].filter(Boolean).join(' '))];
   await ask({title: 'Delete this secret?', submit: 'Request deletion', isDangerous: true, fields, action: async () => {
     try {
       const made = await post('requests', {...target, requester_id: me().id, justification: justification.value.trim()});

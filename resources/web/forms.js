@@ -22,6 +22,8 @@ export function field(label, control, hint) {
   return h('div', {class: 'field'}, h('label', {for: control.id}, label), control, below);
 }
 
+export const reasonHint = 'Shown to approvers, in the audit trail and, for a change, to your team. Don\'t include secrets.';
+
 /**
  * Creates a field that stays in view below a dialog's long list.
  * @param {Parameters<typeof field>} parts

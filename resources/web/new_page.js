@@ -3,7 +3,7 @@ import {accessField} from './access.js';
 import {Problem, poster, sizeOf} from './api.js';
 import {h, heading, setText} from './dom.js';
 import {firstDraft} from './drafts.js';
-import {Slip, faultLine, field, form} from './forms.js';
+import {Slip, faultLine, field, form, reasonHint} from './forms.js';
 import {confirmImports} from './imported_values.js';
 import {confirmEmpty, keyRows} from './key_rows.js';
 import {dueField, laterField} from './later_field.js';
@@ -220,7 +220,7 @@ export function newPage() {
     keys.element,
     wholeField,
     valueKeyNote,
-    field('Reason', justification, h('span', {}, demand, 'Shown to approvers and in the audit trail. Don\'t include secrets.')),
+    field('Reason', justification, h('span', {}, demand, reasonHint)),
     h('details', {class: 'for-values', open: Boolean(first.notBefore || first.dueAt)}, h('summary', {}, staysInSet ? 'Due date' : 'Schedule and due date'),
       h('div', {class: 'fields'}, !staysInSet && later.element, due.element)),
     access.element,

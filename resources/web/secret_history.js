@@ -7,8 +7,8 @@ import {maxListSize} from './request_rows.js';
 import {withLocalTimes} from './request_text.js';
 import {addressOf, reloadPage} from './router.js';
 import {ago, exact} from './time.js';
-import {undo} from './undo.js';
-import {visible} from './words.js';
+import {undoEntry} from './undo.js';
+import {nameText, visible} from './words.js';
 
 const step = 50;
 
@@ -36,16 +36,18 @@ export function secretHistory(id) {
   function item(entry) {
     const link = (/** @type {string | undefined} */ request, /** @type {string} */ label) =>
       request ? h('a', {'href': addressOf(`requests/${request}`), 'data-key': `${entry.id} ${request}`}, label) : label;
-    const askForUndo = () => run(async () => undo(await get(`requests/${entry.request_id}`)));
+    const askForUndo = () => run(() => undoEntry(entry));
+    const undoneBy = entry.undo?.requester_name ? ` by ${nameText(entry.undo.requester_name)}` : '';
     const details = [`${exact(entry.at)} (${ago(entry.at)})`, entry.requester_email, visible(entry.approval_text ?? '')];
     const isOver = entry.undo || entry.kind === 'changed_outside' && entry.later_text;
     return h('li', {class: isOver ? 'muted' : tones[entry.kind] ?? 'bad'},
-      h('span', {id: `entry-${entry.id}`}, link(entry.request_id, visible(entry.text))),
+      h('span', {id: `entry-${entry.id}`}, link(entry.may_open_request ? entry.request_id : undefined, visible(entry.text))),
       entry.later_text && h('span', {}, withLocalTimes(entry.later_text)),
       h('span', {class: 'hint'}, details.filter(Boolean).join(' · ')),
       entry.justification && prose(entry.justification),
-      entry.undo && h('strong', {}, link(entry.undo.request_id, `Undone on ${exact(entry.undo.at)}`)),
-      entry.may_undo && button('Undo…', askForUndo, {'class': 'quiet', 'data-key': `undo ${entry.id}`, 'aria-describedby': `entry-${entry.id}`}));
+      entry.undo && h('strong', {}, link(entry.undo.request_id, `Undone on ${exact(entry.undo.at)}${undoneBy}`)),
+      entry.may_undo && button(entry.set_id ? 'Undo set…' : 'Undo…', askForUndo,
+        {'class': 'quiet', 'data-key': `undo ${entry.id}`, 'aria-describedby': `entry-${entry.id}`}));
   }
 
   /**

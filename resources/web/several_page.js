@@ -2,7 +2,7 @@
 import {Problem, isUnclear, poster} from './api.js';
 import {fill, h, heading, setText} from './dom.js';
 import {severalDraft} from './drafts.js';
-import {Cancelled, Slip, field, form, newId} from './forms.js';
+import {Cancelled, Slip, field, form, newId, reasonHint} from './forms.js';
 import {confirmImports} from './imported_values.js';
 import {confirmEmpty} from './key_rows.js';
 import {lockedSecretText} from './locked.js';
@@ -53,7 +53,7 @@ export function severalPage() {
   const sets = setSubmitter();
   const shared = h('div', {class: 'remarks'},
     field('Reason', justification,
-      h('span', {}, demands, 'Used for every request. Shown to approvers and in the audit trail. Don\'t include secrets.')),
+      h('span', {}, demands, 'Used for every request. ', reasonHint)),
     h('p', {class: 'hint'},
       'Choose “Random” only for values that are not issued by another system. Random values are written only to the store.'),
     togetherField);

@@ -166,6 +166,7 @@ interface Undo {
   at: string;
   /** Absent if the user isn't allowed to see the undo. */
   request_id?: string;
+  requester_name?: string;
 }
 
 interface Tag {
@@ -411,12 +412,17 @@ interface SecretDetails {
   is_locked: boolean;
 }
 
+/** The parts of a teammate's change that are needed to undo it. */
+type FinishedChange = Partial<Omit<AccessRequest, 'set'>> & {set?: {id: string, size: number, is_open: boolean}};
+
 interface HistoryEntry {
   id: string;
   kind: string;
   at: string;
   text: string;
   request_id?: string;
+  may_open_request: boolean;
+  set_id?: string;
   later_text?: string;
   requester_email?: string;
   justification?: string;

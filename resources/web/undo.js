@@ -2,7 +2,7 @@
 import {Problem, get, poster} from './api.js';
 import {restoreEffect, undoEffect} from './change_text.js';
 import {button, h, setText} from './dom.js';
-import {Slip, ask, closeDialogs, faultLine, field, messageOf, pinnedField} from './forms.js';
+import {Slip, ask, closeDialogs, faultLine, field, messageOf, pinnedField, reasonHint} from './forms.js';
 import {laterField} from './later_field.js';
 import {follow} from './notices.js';
 import {productionTag, secretText} from './request_text.js';
@@ -13,7 +13,6 @@ import {isSetOpen, loadWholeSet, sharedPlace} from './sets.js';
 import {counted, visible} from './words.js';
 
 const changedSince = 'Someone has changed the secret since then. The undo may overwrite newer values for these keys.';
-const reasonHint = 'Shown to approvers and in the audit trail. Don\'t include secrets.';
 
 /** @param {string[]} warnings */
 const undoWarnings = (warnings) => warnings.filter((code) => code !== 'restores_secret')
@@ -174,10 +173,33 @@ export async function undoSet(members, chosen) {
 }
 
 /**
- * Requests an undo of a change. For a member of a set, that means the whole set, because its secrets may only work together.
  * @param {AccessRequest} change
+ * @param {SetMember[]} members Empty unless the change is in a set.
  */
-export async function undo(change) {
-  const members = change.set ? (await loadWholeSet(/** @type {SetMember} */ (change))).members : [];
-  await (canUndoSet(members) ? undoSet(members, change) : undoOnly(change));
+const undoWithSet = (change, members) => canUndoSet(members) ? undoSet(members, change) : undoOnly(change);
+
+/**
+ * Returns a teammate's change in the form that the dialogs take.
+ * @param {FinishedChange} change
+ */
+function asRequest({set, ...change}) {
+  const state = set && {id: set.id, size: set.size, status: set.is_open ? 'approved' : 'executed'};
+  return /** @type {SetMember} */ ({...change, status: change.outcome ? 'failed' : 'executed', set: state});
+}
+
+/**
+ * Requests an undo of a change in a secret's history. For a member of a set, that means the whole set, because its secrets may only work together.
+ * @param {HistoryEntry} entry
+ */
+export async function undoEntry({id, set_id: setId, may_open_request: mayOpen}) {
+  if (mayOpen) {
+    const own = await get(`requests/${id}`);
+    return undoWithSet(own, own.set ? (await loadWholeSet(own)).members : []);
+  }
+  /** @type {FinishedChange[]} */
+  const found = await get('changes', setId ? {set_id: setId} : {id_prefix: id});
+  const members = found.map(asRequest);
+  const change = members.find((each) => each.id === id);
+  if (!change) throw new Error('You can no longer undo this change.');
+  return undoWithSet(change, setId ? members : []);
 }

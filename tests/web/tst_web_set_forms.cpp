@@ -262,7 +262,7 @@ private Q_SLOTS:
         person.checkLayout(u"set-written"_s);
         // The secret's history offers the whole set first, too.
         person.open(m_fixture->directUrl + u"/secrets/"_s + store.idOf(u"pay/a"_s));
-        person.press(u"Undo…"_s);
+        person.press(u"Undo set…"_s);
         person.see(u"Request undo of 3 secrets"_s);
         person.checkLayout(u"set-undo-from-history"_s);
         person.press(u"Undo only pay:pay/a…"_s);
@@ -288,6 +288,29 @@ private Q_SLOTS:
                  2);
     }
 
+    void teammateUndoesASetWithoutOpeningIt()
+    {
+        const test::PlayedStore::Secret secret{{u"PASSWORD"_s}};
+        test::PlayedStore store(broker(), u"team"_s,
+                                {{u"team/a"_s, secret}, {u"team/b"_s, secret}});
+        writeSet(store);
+        broker().addUser(u"mia"_s, {u"developer"_s});
+        test::Visitor &person = visit(u"/secrets/"_s + store.idOf(u"team/a"_s), u"mia"_s);
+        person.see(u"Other people's reads aren't shown."_s);
+        person.see(u"changed “PASSWORD”."_s);
+        person.expect(u"all('.history a').length === 0"_s);
+        person.checkLayout(u"team-history"_s);
+        person.press(u"Undo set…"_s);
+        person.see(u"Undo only team:team/a…"_s);
+        person.type(u"Reason"_s, u"OPS-870"_s);
+        person.checkLayout(u"team-undo"_s);
+        person.press(u"Request undo of 2 secrets"_s);
+        person.see(u"Withdraw set…"_s);
+        person.miss(u"Show original change"_s);
+        QCOMPARE(broker().count("access_requests WHERE justification = 'OPS-870' AND set_size = 2"),
+                 2);
+    }
+
     void setWithOneUndoableMemberCanBeUndone()
     {
         const test::PlayedStore::Secret secret{{u"PASSWORD"_s}};
@@ -310,7 +333,7 @@ private Q_SLOTS:
             ids[1]);
 
         person.open(m_fixture->directUrl + u"/secrets/"_s + store.idOf(u"last/b"_s));
-        person.press(u"Undo…"_s);
+        person.press(u"Undo set…"_s);
         person.see(u"An undo has already been requested."_s);
         person.press(u"Show undo request"_s);
         person.see(u"Withdraw…"_s);

@@ -100,7 +100,7 @@ void RequestForm::addReason()
     addField(u"/justification"_s, tr("Re&ason"), m_reason);
     addBesideLabel(
         *m_reason,
-        {makeLabel(TextRole::Muted, tr("Visible to approvers. Don't include secrets."), this)});
+        {makeLabel(TextRole::Muted, tr("Your team may see this. Don't include secrets."), this)});
     m_hint->setObjectName(u"justificationHint"_s);
     m_hint->setWordWrap(true);
     form().addRow(m_hint);
@@ -123,9 +123,9 @@ void RequestForm::showReasonHint(const QString &hint)
 {
     m_hint->setText(oneLine(hint));
     setFieldVisible(*m_hint, !hint.isEmpty());
-    m_reason->setToolTip(hint.isEmpty()
-                             ? tr("Why you need this. Shown to approvers and in the audit trail")
-                             : m_hint->text().toHtmlEscaped());
+    m_reason->setToolTip(hint.isEmpty() ? tr("Why you need this. Shown to approvers, in the audit "
+                                             "trail and, for a change, to your team")
+                                        : m_hint->text().toHtmlEscaped());
 }
 
 Banner *RequestForm::addNote(const QString &name)

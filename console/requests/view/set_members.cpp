@@ -109,8 +109,8 @@ CardLine lineOfHiddenMembers(const SetMembers &members)
 {
     if (members.empty())
         return {};
-    const int hidden = members.front().set.value_or(api::RequestSet()).counts.total() -
-                       static_cast<int>(members.size());
+    const int hidden =
+        members.front().set.value_or(api::RequestSet()).size - static_cast<int>(members.size());
     return {.name = tr("Other secrets"),
             .text = hidden > 0 ? counted(hidden, tr("more secret that you can't see."),
                                          tr("more secrets that you can't see."))

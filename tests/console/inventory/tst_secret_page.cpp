@@ -354,7 +354,7 @@ private Q_SLOTS:
         sendAndExecute(fixture.dialog<console::UndoDialog>());
         SB_TRY_CONTAINS(sectionIn(page, u"history"_s), u" undid a change to “DB_PASSWORD”."_s);
         SB_TRY_CONTAINS(sectionIn(page, u"history"_s),
-                        u" changed “DB_PASSWORD”. Undone just now."_s);
+                        u" changed “DB_PASSWORD”. Undone just now by developer."_s);
     }
 
     void changeReadAndRotateButtonsPrefillFormWithSecret()

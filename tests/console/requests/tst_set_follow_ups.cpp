@@ -286,6 +286,38 @@ private Q_SLOTS:
         expectText(fixture.dialog<console::UndoDialog>(), u"Undo only this secret?"_s);
     }
 
+    void teammateUndoesASetWithoutOpeningIt()
+    {
+        ConsoleFixture fixture;
+        SampleShop shop(fixture.broker);
+        const QStringList refs = shop.addSecrets(u"shop/prod/db-"_s, 2);
+        writeSet(fixture, shop, refs);
+        fixture.broker.addUser(u"mia"_s, {u"developer"_s});
+        fixture.signIn(u"mia"_s);
+        fixture.window().resize(1280, 730);
+        auto *page = fixture.page<console::Page>(u"secrets"_s);
+        page->open(shop.vault.argumentOf(refs[0]));
+        test::settle(fixture.session());
+        QCOMPARE(test::awaitOffer(page, u"undo"_s)->text(), u"Undo set…"_s);
+        const QString history = test::sectionIn(page, u"history"_s);
+        QVERIFY2(history.contains(u" changed “") && !history.contains(u"Show request"),
+                 qPrintable(history));
+        savePicture(page, u"team-history"_s);
+
+        press(page, u"undo"_s);
+        press(fixture.dialog<console::UndoSetDialog>(), u"undoOnly"_s);
+        auto *single = fixture.dialog<console::UndoDialog>();
+        expectText(single, u"Undo only this secret?"_s);
+        single->reject();
+
+        press(page, u"undo"_s);
+        auto *whole = fixture.dialog<console::UndoSetDialog>();
+        expectText(whole, u"Nothing will be written until all 2 are approved."_s);
+        savePicture(whole, u"team-undo"_s);
+        confirm(whole);
+        QCOMPARE(fixture.broker.count("access_requests WHERE undoes_id IS NOT NULL"), 2);
+    }
+
     void storeWithoutVersionsExplainsTheMissingUndo()
     {
         ConsoleFixture fixture;
