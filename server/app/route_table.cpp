@@ -68,7 +68,7 @@ void addIdentityRoutes(handlers::Routes &routes, const ServiceSet &set)
     addScimRoutes(routes, set.scimUsers, set.scimGroups, set.config.publicUrl);
 }
 
-void addRequestRoutes(handlers::Routes &routes, const ServiceSet &set)
+void addRequestRoutes(handlers::Routes &routes, ServiceSet &set)
 {
     const QString &pagesUrl = set.config.pagesUrl;
     addSubmitRoutes(routes, set.submission, set.undo, set.requestQuery, pagesUrl);

@@ -195,8 +195,9 @@ private Q_SLOTS:
                 m_type, name, {{.key = u"value"_s, .value = value, .type = type}}));
             return end.status != u"succeeded"
                        ? end.error
-                       : QString(attributesOf(name).value(u"Type").toString() +
-                                 (end.note.contains("unencrypted"_L1) ? u" with note"_s : QString()));
+                       : QString(
+                             attributesOf(name).value(u"Type").toString() +
+                             (end.note.contains("unencrypted"_L1) ? u" with note"_s : QString()));
         };
         const QString plain = u"unencrypted_string"_s;
         const QString list = u"unencrypted_string_list"_s;

@@ -222,8 +222,16 @@ void TestServerTraces::valuesAreWipedFromServerMemory()
     const QByteArray token = enterByLink(entered);
     QVERIFY(!token.isEmpty());
 
+    // The value checks decode this Ed25519 key (RFC 8410).
+    const QByteArray seed = QUuid::createUuid().toRfc4122() + QUuid::createUuid().toRfc4122();
+    const QByteArray key = QByteArray::fromHex("302e020100300506032b657004220420") + seed;
+    claimedRequest(
+        u"/api/v1/requests"_s,
+        R"({"target_provider_type":"file","target_secret_ref":"tls","justification":"j","key_values":{"K":"-----BEGIN PRIVATE KEY-----\n)" +
+            key.toBase64() + R"(\n-----END PRIVATE KEY-----\n"}})");
+
     for (const QByteArray &value :
-         {written, written.toBase64(), read, read.toBase64(), entered, token}) {
+         {written, written.toBase64(), read, read.toBase64(), entered, token, seed}) {
         QByteArray masked = value.first(32);
         for (char &each : masked)
             each = static_cast<char>(each ^ test::memoryMask);

@@ -45,10 +45,10 @@ QString binaryWarning(const Copy &copy, const client::PatchValue &value)
     const QString to = core::quoted(destination.target.name);
     const bool isBinary = form == "binary"_L1 || !codec::isPlainText(value.value.view());
     if (isBinary && form == "text"_L1)
-        stop(terminalSafe(
-                 u"The value of %1 is binary, but %2 holds text. To convert that secret to "
-                 u"binary, store its first binary value directly in AWS."_s.arg(key, to)),
-             exit_codes::conflict);
+        stop(
+            terminalSafe(u"The value of %1 is binary, but %2 holds text. To convert that secret to "
+                         u"binary, store its first binary value directly in AWS."_s.arg(key, to)),
+            exit_codes::conflict);
     if (isBinary && form != "binary"_L1 && !destination.isNew())
         return u"The value of %1 is binary. The change will fail unless it creates %2 or "
                u"replaces a whole SecretBinary."_s.arg(key, to);

@@ -393,7 +393,8 @@ private Q_SLOTS:
             VERIFY_MATCH(admin(u"copy %1 --reason move --yes --wait"_s.arg(words)).ending(),
                          u"^0 "_s);
         const auto stored = [&](const QString &name) -> QString {
-            const QJsonObject latest = store.versions(u"/to/"_s + name).at(name == u"exists" ? 1 : 0);
+            const QJsonObject latest =
+                store.versions(u"/to/"_s + name).at(name == u"exists" ? 1 : 0);
             return latest[u"Type"].toString() + u' ' + latest[u"Value"].toString();
         };
         QCOMPARE(stored(u"plain"_s), u"String 587"_s);
@@ -413,7 +414,8 @@ private Q_SLOTS:
                          "$$ BEGIN NEW.value_type := NULL; RETURN NEW; END $$; "
                          "CREATE TRIGGER no_type BEFORE INSERT ON secret_wraps "
                          "FOR EACH ROW EXECUTE FUNCTION no_type()");
-        const auto restore = qScopeGuard([&] { runSql(database, "DROP FUNCTION no_type CASCADE"); });
+        const auto restore =
+            qScopeGuard([&] { runSql(database, "DROP FUNCTION no_type CASCADE"); });
         const auto ending = [&](const QString &from, const QString &to, const QString &options) {
             const Content &source = from == parameters ? sources.at(3) : sources.front();
             return copy({from, source, to, {u"untyped"_s}}, u"--wait "_s + options).ending();

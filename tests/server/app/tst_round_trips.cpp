@@ -329,9 +329,9 @@ void TestRoundTrips::writesMakeExpectedNumberOfRoundTrips()
 
     // A completed job reads and renews the state of its secret, and keeps the former dates for an
     // undo. With GitOps, it also looks for the applications that use the secret.
-    const std::map<QByteArray, Cost> expected{{"submit", {8, 9}},  {"submit 3 values", {8, 9}},
-                                             {"approve", {11, 11}}, {"heartbeat", {4, 3}},
-                                             {"claim", {5, 5}},    {"complete", {9, 10}}};
+    const std::map<QByteArray, Cost> expected{{"submit", {8, 9}},    {"submit 3 values", {8, 9}},
+                                              {"approve", {11, 11}}, {"heartbeat", {4, 3}},
+                                              {"claim", {5, 5}},     {"complete", {9, 10}}};
     std::map<QByteArray, Cost> waited;
     const auto count = [&](const char *what, const auto &call) {
         const Cost cost = costOf(call);

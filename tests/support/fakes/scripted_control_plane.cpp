@@ -271,13 +271,13 @@ ScriptedResponse ScriptedControlPlane::claim(const QJsonObject &filter)
             (job.type == u"patch" && ++patches > filter.value(u"max_patches"_s).toInt(1)))
             continue;
         std::erase(m_queue, id);
-        claimed.append(handOut(job));
+        claimed.append(handOut(job, filter));
     }
     return claimed.isEmpty() ? ScriptedResponse{.status = 204}
                              : jsonResponse(200, {{u"jobs"_s, claimed}});
 }
 
-QJsonObject ScriptedControlPlane::handOut(Job &job)
+QJsonObject ScriptedControlPlane::handOut(Job &job, const QJsonObject &filter)
 {
     job.claimId = QUuid::createUuid();
     const core::Timestamp end{core::SystemClock().now().micros + m_lease.count() * 1000};

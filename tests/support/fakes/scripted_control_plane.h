@@ -110,7 +110,7 @@ private:
 
     ScriptedResponse respond(const ScriptedRequest &request);
     ScriptedResponse claim(const QJsonObject &filter);
-    QJsonObject handOut(Job &job);
+    QJsonObject handOut(Job &job, const QJsonObject &filter);
     ScriptedResponse ofJob(const ScriptedRequest &request, Job &job, const QByteArray &verb);
     ScriptedResponse values(const Job &job, qsizetype offset) const;
     /// Returns false if a value can't be decrypted.
