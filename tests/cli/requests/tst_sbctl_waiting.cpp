@@ -16,7 +16,7 @@ class TestSbctlWaiting : public QObject
     {
         static const QRegularExpression fetch(
             uR"re("GET","route":"/api/v1/requests(/\{id\})?".*"status":200)re"_s);
-        return QString(m_site->sbctl.programs.logs()).count(fetch);
+        return QString::fromUtf8(m_site->sbctl.programs.logs()).count(fetch);
     }
 
     /// Returns once the command has fetched the pending request, and had time to poll for it.

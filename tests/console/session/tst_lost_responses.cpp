@@ -351,12 +351,12 @@ private Q_SLOTS:
         ConsoleFixture::click(all);
         dialog->reject();
         QVERIFY(dialog->isVisible());
-        QVERIFY(waitForValue(dialog, u"B"_s, large));
+        QVERIFY(waitForValue(dialog, u"B"_s, large.toStdString()));
         // Offered again, because no other value is on its way.
         QVERIFY(all->isVisible());
         QVERIFY(valueIn(dialog, u"C"_s).isEmpty());
         ConsoleFixture::click(all);
-        QVERIFY(waitForValue(dialog, u"D"_s, large));
+        QVERIFY(waitForValue(dialog, u"D"_s, large.toStdString()));
         QCOMPARE(fixture.proxy.requests(reveals).size(), 2U);
     }
 

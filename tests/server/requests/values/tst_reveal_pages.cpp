@@ -182,7 +182,7 @@ private Q_SLOTS:
         const auto another = m_fixture->startAnother();
         client::HttpHeaders headers = test::bearer(m_fixture->tokenOf(u"developer"_s));
         headers.emplace_back("Idempotency-Key"_ba, "key"_ba);
-        const Reply again = test::HttpCaller(another->url())
+        const Reply again = test::HttpCaller(QUrl(another->url()))
                                 .send({.method = "POST",
                                        .path = path,
                                        .body = bodyOf({selection(id)}),
@@ -264,7 +264,7 @@ private Q_SLOTS:
             storage::Transaction tx(m_fixture->db.database.connection());
             tx.execute(u"SELECT FROM secret_wraps WHERE key_name = 'B' FOR UPDATE"_s);
             reply = std::async(std::launch::async, [&] {
-                return test::HttpCaller(m_fixture->application->url())
+                return test::HttpCaller(QUrl(m_fixture->application->url()))
                     .send({.method = "POST", .path = path, .body = body, .headers = headers});
             });
             QTRY_VERIFY_WITH_TIMEOUT(
