@@ -1,5 +1,6 @@
 // Requests over HTTP: parsing and validation of the input, and the JSON of the answers.
 #include "server/platform/rest/routes.h"
+#include "server/requests/query/request_watch.h"
 #include "server/requests/routes.h"
 #include "server/requests/submit/request_undo.h"
 #include "tests/support/services/request_fixture.h"
@@ -24,7 +25,7 @@ struct HandlerFixture : RequestFixture
     HandlerFixture()
     {
         addSubmitRoutes(routes, submission, requestUndo, query, pagesUrl);
-        addRequestQueryRoutes(routes, query, explainer, timeline, pagesUrl);
+        addRequestQueryRoutes(routes, query, explainer, timeline, watch, pagesUrl);
         addDecisionRoutes(routes, decision, query, pagesUrl);
         addRevealRoutes(routes, reveal);
     }
@@ -45,6 +46,7 @@ struct HandlerFixture : RequestFixture
 
     const QString pagesUrl;
     services::RequestUndo requestUndo{unitOfWork, submission};
+    services::RequestWatch watch{unitOfWork, {1, 1}, {1, 1}};
     handlers::Routes routes;
     QUuid dora = addUser(u"Dora"_s, {u"developer"_s});
     QUuid abe = addUser(u"Abe"_s, {u"approver"_s});
