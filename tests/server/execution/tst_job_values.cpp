@@ -385,7 +385,7 @@ private Q_SLOTS:
         values += agent.valuesIn(agent.call("GET", u"values?offset=2"_s));
         values.sort();
         QCOMPARE(values, keys);
-        QCOMPARE(agent.call("GET", u"values?offset=3"_s).body, R"({"values":[]})"_ba);
+        QCOMPARE(agent.call("GET", u"values?offset=3"_s).body.trimmed(), R"({"values":[]})"_ba);
         QCOMPARE(outcomeOf(agent.call("GET", u"values?offset=-1"_s)), u"400 invalid_query"_s);
     }
 
