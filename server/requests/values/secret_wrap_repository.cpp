@@ -145,24 +145,13 @@ std::vector<domain::SecretWrap> wraps::listByRequest(Transaction &tx, const QUui
 std::vector<domain::SecretWrap> wraps::lockOfRequests(Transaction &tx,
                                                       const QList<QUuid> &requestIds, int limit)
 {
-    static const QString lockOrFindBusy = uR"(
-        SELECT w.id FROM secret_wraps w
-        WHERE w.request_id = ANY ((SELECT ?::uuid[])::uuid[])
-          AND (SELECT true FROM secret_wraps l WHERE l.id = w.id FOR UPDATE SKIP LOCKED) IS NULL
-        LIMIT 1)"_s;
     static const QString listWraps = u"SELECT w.data_key_ciphertext, "_s + wrapMetadata + uR"(
         FROM secret_wraps w
         WHERE w.request_id = ANY ((SELECT ?::uuid[])::uuid[]) AND w.superseded_at IS NULL
         ORDER BY w.created_at, w.id LIMIT ?::integer)"_s;
 
-    // Withdrawing a set, ending an access and disabling a user each go through requests in their
-    // own order, so no order would rule out a deadlock. Instead, never wait while holding a lock.
     const QString ids = arrayOf(requestIds);
-    tx.send(u"SAVEPOINT sb_wraps"_s);
-    while (const auto busy = tx.queryRow(lockOrFindBusy, {ids})) {
-        tx.send(u"ROLLBACK TO SAVEPOINT sb_wraps"_s);
-        tx.execute(u"SELECT FROM secret_wraps WHERE id = ? FOR UPDATE"_s, {busy->uuid("id"_L1)});
-    }
+    tx.execute(u"SELECT sb_lock_values(?::uuid[])"_s, {ids});
     std::vector<domain::SecretWrap> wraps;
     for (const auto rows = tx.query(listWraps, {ids, limit}); const Row &row : rows) {
         wraps.push_back(metadataFrom(row));
