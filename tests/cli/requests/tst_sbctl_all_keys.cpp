@@ -304,8 +304,8 @@ private Q_SLOTS:
         QVERIFY2(replyTo(*change, "[y/N] ", "y") &&
                      enterTwice(*change, "Value for HOST in cluster:shop/tls", "f1rst-h0st") &&
                      enterTwice(*change, "Value for HOST in cluster:shop/other", "s3cond-h0st") &&
-                     replyTo(*change, "Reason (shown to approvers): ", "f1rst-h0st") &&
-                     replyTo(*change, "Reason (shown to approvers): ", "move") &&
+                     replyTo(*change, "Reason (your team may see it): ", "f1rst-h0st") &&
+                     replyTo(*change, "Reason (your team may see it): ", "move") &&
                      change->hasNext("change 2 secrets") && change->exitCode() == 0,
                  change->shown());
     }
