@@ -63,12 +63,12 @@ void addJobValueRoutes(Routes &routes, const services::WrapExchange &exchange)
     Route withOffset = agentWork;
     withOffset.query = {names::offset};
     routes.get(paths::agentJobValues, withOffset, [&](const Request &request) -> Response {
+        const int offset = orRefuse(wholeNumberQuery(request, names::offset)).value_or(0);
         const services::ClaimOfJob claim = claimOfJobIn(request);
         if (request.method == http::Method::Head) {
             orRefuse(exchange.probeAll(request.call, claim));
             return {};
         }
-        const int offset = orRefuse(wholeNumberQuery(request, names::offset)).value_or(0);
         return respondWithValues(orRefuse(exchange.fetchAll(request.call, claim, offset)));
     });
 
