@@ -44,7 +44,7 @@ api::RequestPreview previewAlone(Session &session, const RequestTarget &target)
 
 std::vector<api::RequestPreview> settledPreviews(Session &session, const RequestTargets &targets)
 {
-    KeyPauses pauses{QDeadlineTimer(maxWaitForKeys * 5)};
+    KeyPauses pauses{QDeadlineTimer(maxWaitForKeys * 5), targets.size()};
     for (;;) {
         const auto checks =
             targets.size() == 1

@@ -214,16 +214,19 @@ int watchSets(Session &session, const SubmittedSets &sets)
     const VisibleSet *shown = &sets.front();
     int exitCode = exit_codes::done;
     QStringList unfinished;
-    for (const VisibleSet &set : sets) {
-        const int own = watchRequest(session, set.state.id, JsonResult::Omitted);
+    QList<QUuid> ids;
+    for (const VisibleSet &set : sets)
+        ids.append(set.state.id);
+    forEachEndingSet(session, ids, [&](const QUuid &id) {
+        const int own = watchRequest(session, id, JsonResult::Omitted);
         if (own == exit_codes::done)
-            continue;
-        unfinished.append(shortIdOf(set.state.id));
+            return;
+        unfinished.append(shortIdOf(id));
         if (exitCode == exit_codes::done) {
             exitCode = own;
-            shown = &set;
+            shown = &sets[static_cast<std::size_t>(ids.indexOf(id))];
         }
-    }
+    });
     if (session.form() == OutputForm::Json)
         showFirstMember(session, *shown);
     if (!unfinished.isEmpty())

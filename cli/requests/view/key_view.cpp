@@ -16,7 +16,6 @@ using namespace Qt::StringLiterals;
 
 bool KeyPauses::pause()
 {
-    constexpr std::chrono::milliseconds maxPause(200);
     const auto time = std::exchange(m_next, std::min(m_next * 3 / 2, maxPause));
     return !m_end.hasExpired() && client::pauseFor(time, {});
 }

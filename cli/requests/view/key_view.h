@@ -22,14 +22,20 @@ inline constexpr std::chrono::seconds maxWaitForKeys{3};
 class KeyPauses
 {
 public:
-    explicit KeyPauses(const QDeadlineTimer &end) : m_end(end) {}
+    /// Polls for several secrets are expensive, so they start with the longest pause.
+    explicit KeyPauses(const QDeadlineTimer &end, std::size_t secrets = 1)
+        : m_end(end), m_next(secrets > 1 ? maxPause : firstPause)
+    {}
 
     /// Returns false immediately if the end has passed.
     [[nodiscard]] bool pause();
 
 private:
+    static constexpr std::chrono::milliseconds firstPause{20};
+    static constexpr std::chrono::milliseconds maxPause{200};
+
     QDeadlineTimer m_end;
-    std::chrono::milliseconds m_next{20};
+    std::chrono::milliseconds m_next;
 };
 
 /// Returns terminal-safe lines with aligned columns. Nothing is truncated, because every character

@@ -76,6 +76,12 @@ api::OpenEnum<api::RequestStatus> watchedStatus(const api::AccessRequest &reques
     return request.set ? request.set->status : request.status;
 }
 
+bool hasEnded(const api::AccessRequest &request)
+{
+    const auto status = watchedStatus(request);
+    return status != api::RequestStatus::Pending && status != api::RequestStatus::Approved;
+}
+
 QString watchedState(const api::AccessRequest &request)
 {
     if (!terminalWidth())
@@ -117,10 +123,33 @@ int watchRequest(Session &session, const QUuid &id, JsonResult json)
         const QString state = watchedState(request);
         if (state != std::exchange(lastState, state) && session.form() != OutputForm::Json)
             print(state);
-        if (const auto status = watchedStatus(request);
-            status != api::RequestStatus::Pending && status != api::RequestStatus::Approved)
+        if (hasEnded(request))
             return request.set ? showEndOfSet(session, request, json) : showEnd(session, request);
     }
+}
+
+void forEachEndingSet(const Session &session, const QList<QUuid> &setIds,
+                      const std::function<void(const QUuid &)> &watch)
+{
+    std::vector<contract::WaitTarget> open;
+    for (const QUuid &id : setIds)
+        open.push_back({.id = id, .isSet = true});
+    for (RequestWaiter waiter(session); open.size() > 1;) {
+        auto response = waiter.next(open);
+        if (!response && isOutage(response.error()))
+            continue;
+        const auto changes = session.orStop(std::move(response));
+        if (changes.empty())
+            stop(u"Interrupted."_s, exit_codes::refused);
+        for (const contract::WaitTarget &target : std::vector(open)) {
+            if (changes.contains(target) && std::ranges::all_of(changes.at(target), hasEnded)) {
+                std::erase(open, target);
+                watch(target.id);
+            }
+        }
+    }
+    if (!open.empty())
+        watch(open.front().id);
 }
 
 } // namespace sb::cli

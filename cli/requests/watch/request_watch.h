@@ -9,9 +9,14 @@ namespace sb::cli {
 /// that waits for several sets prints its own.
 enum class JsonResult { Printed, Omitted };
 
-/// Prints each new state until the request or its set has ended. Returns
-/// the exit code, which is `done` only if every request was executed.
+/// Prints each new state until the request or its set has ended. Returns the exit code, which is
+/// `done` only if every request was executed.
 [[nodiscard]] int watchRequest(Session &session, const QUuid &id,
                                JsonResult json = JsonResult::Printed);
+
+/// Calls `watch` for each set as soon as it has ended, so that one that is still open doesn't hide
+/// the rejection of another. The last set is passed as soon as it's the only one left.
+void forEachEndingSet(const Session &session, const QList<QUuid> &setIds,
+                      const std::function<void(const QUuid &)> &watch);
 
 } // namespace sb::cli

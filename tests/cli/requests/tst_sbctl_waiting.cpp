@@ -74,6 +74,36 @@ private Q_SLOTS:
         QVERIFY2(watch->exitCode() == 1 && watch->has("Rejected"), watch->shown());
     }
 
+    void rejectionInLaterSetIsNoticedWhileFirstIsPending()
+    {
+        for (int number = 1; number <= 52; ++number)
+            m_site->parameters.put(u"/shop/prod/many/P%1"_s.arg(number), "value");
+        VERIFY_MATCH(m_site->asAdmin(u"job discover aws-params --store params --wait"_s), u"^0 "_s);
+        const auto rejectNewest = [&] {
+            QTRY_COMPARE(m_site->pending().size(), 52);
+            const QString path = u"/api/v1/requests/%1/reject"_s.arg(m_site->pending().last());
+            QCOMPARE(m_site->sbctl.programs
+                         .call("POST", path, u"approver"_s, R"({"reason":"not today"})")
+                         .status,
+                     200);
+        };
+        const auto run =
+            startWaiting(u"run --secret params:/shop/prod/many/ --all --reason x -- true"_s);
+        rejectNewest();
+        QVERIFY2(run->exitCode() != 0 && run->has("Rejected"), run->shown());
+
+        QByteArray lines;
+        for (int number = 1; number <= 52; ++number)
+            lines += "P" + QByteArray::number(number) + "=n3w\n";
+        const auto change =
+            m_site->open(u"change params:/shop/prod/many/ --reason x --yes --wait --env-file "_s +
+                         m_site->fileWith(lines));
+        rejectNewest();
+        QVERIFY2(change->has("not today"), change->shown());
+        VERIFY_MATCH(m_site->run(u"request cancel "_s + m_site->pending().first()), u"^0 "_s);
+        QVERIFY2(change->exitCode() == 1 && change->has("2 of 2 sets"), change->shown());
+    }
+
     void correctedMemberEndsTheCommand()
     {
         const auto run =
