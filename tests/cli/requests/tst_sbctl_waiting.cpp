@@ -36,7 +36,9 @@ private Q_SLOTS:
     {
         m_site = std::make_unique<FolderSite>();
         for (const QString &name : {u"A"_s, u"B"_s, u"C"_s})
-            m_site->parameters.put(u"/shop/prod/"_s + name, "value-of-" + name.toLatin1());
+            m_site->parameters.put(u"/shop/prod/few/"_s + name, "value-of-" + name.toLatin1());
+        for (int number = 1; number <= 52; ++number)
+            m_site->parameters.put(u"/shop/prod/many/P%1"_s.arg(number), "value");
         m_site->start();
     }
 
@@ -45,8 +47,8 @@ private Q_SLOTS:
     void commandsFetchOncePerChange_data()
     {
         QTest::addColumn<QString>("line");
-        QTest::newRow("read") << u"read params:/shop/prod/A --reason x"_s;
-        QTest::newRow("set") << u"run --secret params:/shop/prod/ --all --reason x -- true"_s;
+        QTest::newRow("read") << u"read params:/shop/prod/few/A --reason x"_s;
+        QTest::newRow("set") << u"run --secret params:/shop/prod/few/ --all --reason x -- true"_s;
     }
 
     void commandsFetchOncePerChange()
@@ -64,8 +66,9 @@ private Q_SLOTS:
 
     void watchEndsAtRejection()
     {
-        const QString id =
-            m_site->json(u"request read params:/shop/prod/B --reason x"_s).value(u"id").toString();
+        const QString id = m_site->json(u"request read params:/shop/prod/few/B --reason x"_s)
+                               .value(u"id")
+                               .toString();
         const qsizetype before = fetches();
         const auto watch = startWaiting(u"request watch "_s + id);
         QCOMPARE(fetches() - before, 1);
@@ -76,9 +79,6 @@ private Q_SLOTS:
 
     void rejectionInLaterSetIsNoticedWhileFirstIsPending()
     {
-        for (int number = 1; number <= 52; ++number)
-            m_site->parameters.put(u"/shop/prod/many/P%1"_s.arg(number), "value");
-        VERIFY_MATCH(m_site->asAdmin(u"job discover aws-params --store params --wait"_s), u"^0 "_s);
         const auto rejectNewest = [&] {
             QTRY_COMPARE(m_site->pending().size(), 52);
             const QString path = u"/api/v1/requests/%1/reject"_s.arg(m_site->pending().last());
@@ -107,7 +107,7 @@ private Q_SLOTS:
     void correctedMemberEndsTheCommand()
     {
         const auto run =
-            startWaiting(u"run --secret params:/shop/prod/ --all --reason x -- true"_s);
+            startWaiting(u"run --secret params:/shop/prod/few/ --all --reason x -- true"_s);
         VERIFY_MATCH(m_site->run(u"request correct %1 --reason y"_s.arg(m_site->pending().last())),
                      u"^0 "_s);
         QVERIFY2(run->exitCode() != 0 && run->has("replaced by the corrected request"),

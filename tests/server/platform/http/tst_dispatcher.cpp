@@ -5,6 +5,7 @@
 #include <atomic>
 #include <chrono>
 
+#include <QScopeGuard>
 #include <QTest>
 #include <QThread>
 
@@ -34,6 +35,7 @@ struct LongPoll
                              QThread::msleep(1);
                          return result;
                      }};
+        idle.wait.prepareChecks = prepareChecks;
         return idle;
     }
 
@@ -43,6 +45,7 @@ struct LongPoll
     std::atomic<bool> isHeld = false;
     std::atomic<int> runs = 0;
     std::atomic<int> checks = 0;
+    std::function<void()> prepareChecks;
     int status = 0;
 };
 
@@ -83,6 +86,32 @@ public:
     static void initMain() { test::useServerLoop(); }
 
 private Q_SLOTS:
+
+    void slowCheckOfWatchersDoesNotHoldUpOtherCalls()
+    {
+        std::atomic<int> preparations = 0;
+        std::atomic<bool> isSlow = true;
+        DispatcherFixture fixture(1h);
+        const auto release = qScopeGuard([&] { isSlow = false; });
+        fixture.other.prepareChecks = [&] {
+            ++preparations;
+            while (isSlow)
+                QThread::msleep(1);
+        };
+        fixture.start(fixture.other, http::WorkerPool::Normal);
+        fixture.start(fixture.poll);
+        QTRY_COMPARE(fixture.dispatcher.parked(), 2);
+        fixture.dispatcher.wake();
+        QTRY_COMPARE(preparations.load(), 1);
+        fixture.poll.hasResult = true;
+        fixture.poll.mayHaveResult = true;
+        fixture.dispatcher.wake();
+        QTRY_COMPARE(fixture.poll.status, 200);
+        // The wake-up that came during the check isn't lost, and doesn't run the handler.
+        isSlow = false;
+        QTRY_COMPARE(preparations.load(), 2);
+        QCOMPARE(fixture.other.runs.load(), 1);
+    }
 
     void wakeUpRunsOnlyHandlersThatMayHaveAResult()
     {
