@@ -5,6 +5,7 @@
 
 #include <cstdio>
 #include <exception>
+#include <malloc.h>
 #include <sys/prctl.h>
 
 #include <QCoreApplication>
@@ -14,6 +15,9 @@ int main(int argc, char *argv[])
     // Our memory contains secret values and keys, so disable core dumps and stop debuggers of the
     // same user from attaching.
     ::prctl(PR_SET_DUMPABLE, 0);
+    // Return large blocks to the system. Otherwise, every worker would keep the memory of the
+    // largest secret that it has handled.
+    ::mallopt(M_MMAP_THRESHOLD, 128 * 1024);
     sb::core::chooseUtf8();
     sb::process::blockStopSignals();
     const QCoreApplication application(argc, argv);
