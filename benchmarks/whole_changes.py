@@ -93,7 +93,7 @@ class Store:
 
     def write(self, job: dict[str, Any], claim: Headers) -> Generator[bytes, bytes, dict[str, Any]]:
         """Returns the job's result. The baseline doesn't return the values, so its agent fetches each one."""
-        if not (yield encode("POST", f"{self.path}/jobs/{job['id']}/write", claim, {"version": "1", "exists": True, "with_values": True})):
+        if not (yield encode("POST", f"{self.path}/jobs/{job['id']}/write", claim, {"version": "1", "exists": True, "return_values": True})):
             for wrap in job["payload"]["wraps"]:
                 yield encode("GET", f"{self.path}/wraps/{wrap['wrap_id']}", claim)
         self.versions[job["payload"]["target_secret_ref"]] = "2"

@@ -247,6 +247,18 @@ QString expanded(QString pattern)
         .replace(u"%lane"_s, laneOf);
 }
 
+const QString finishJob = uR"(
+        UPDATE sync_jobs
+        SET status = ?, error = nullif(?, ''), note = nullif(?, ''), finished_at = now(), claim_expires_at = NULL
+        WHERE id = ? AND status IN ('queued', 'claimed'))"_s;
+
+std::vector<SqlValue> valuesToFinish(const QUuid &jobId, api::JobStatus status, const QString &text)
+{
+    const bool hasFailed = status == api::JobStatus::Failed;
+    const QString none;
+    return {api::toName(status), hasFailed ? text : none, hasFailed ? none : text, jobId};
+}
+
 } // namespace
 
 void jobs::insert(Transaction &tx, const api::Job &job)
@@ -527,14 +539,13 @@ void jobs::postpone(Transaction &tx, const QUuid &jobId, int pauseSeconds, const
 
 bool jobs::finish(Transaction &tx, const QUuid &jobId, api::JobStatus status, const QString &text)
 {
-    static const QString finishJob = uR"(
-        UPDATE sync_jobs
-        SET status = ?, error = nullif(?, ''), note = nullif(?, ''), finished_at = now(), claim_expires_at = NULL
-        WHERE id = ? AND status IN ('queued', 'claimed'))"_s;
-    const bool hasFailed = status == api::JobStatus::Failed;
-    const QString none;
-    return tx.execute(finishJob, {api::toName(status), hasFailed ? text : none,
-                                  hasFailed ? none : text, jobId}) == 1;
+    return tx.execute(finishJob, valuesToFinish(jobId, status, text)) == 1;
+}
+
+void jobs::finishLocked(Transaction &tx, const QUuid &jobId, api::JobStatus status,
+                        const QString &text)
+{
+    tx.send(finishJob, valuesToFinish(jobId, status, text));
 }
 
 bool jobs::expireByRequest(Transaction &tx, const QUuid &requestId)

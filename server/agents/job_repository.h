@@ -169,6 +169,8 @@ void postpone(Transaction &tx, const QUuid &jobId, int pauseSeconds, const QStri
 /// otherwise. Returns false if the job had already ended.
 [[nodiscard]] bool finish(Transaction &tx, const QUuid &jobId, api::JobStatus status,
                           const QString &text);
+/// Like `finish`, for a job that the caller has locked and found live. It costs no round trip.
+void finishLocked(Transaction &tx, const QUuid &jobId, api::JobStatus status, const QString &text);
 /// Sets the live job of an expired or withdrawn request to `expired`. Returns whether the request
 /// had a live job.
 bool expireByRequest(Transaction &tx, const QUuid &requestId);

@@ -296,14 +296,15 @@ storage::TransitionFields JobQueue::endingOf(Transaction &tx, const api::Job &jo
     return fields;
 }
 
-/// Ends the job and its request in one transaction.
+/// Ends the job and its request in one transaction. The caller has locked both.
 Result<std::vector<AuditEvent>> JobQueue::end(Transaction &tx, const api::Job &job,
                                               const JobOutcome &outcome) const
 {
     const bool succeeded = outcome.succeeded;
-    if (!storage::jobs::finish(tx, job.id, succeeded ? JobStatus::Succeeded : JobStatus::Failed,
-                               succeeded ? outcome.note : outcome.error))
+    if (!domain::isLive(job.status))
         return claimLost(job, u"job.complete"_s);
+    storage::jobs::finishLocked(tx, job.id, succeeded ? JobStatus::Succeeded : JobStatus::Failed,
+                                succeeded ? outcome.note : outcome.error);
     if (job.type == api::JobType::Revoke)
         return endRemoval(tx, job, outcome);
     if (!job.requestId)
@@ -331,7 +332,7 @@ Result<std::vector<AuditEvent>> JobQueue::end(Transaction &tx, const api::Job &j
     // The requester can still reveal the values of an executed read. All other values are no longer
     // needed.
     if (domain::shredsWraps(requestTypeOf(job), to))
-        storage::wraps::shredByRequest(tx, requestId);
+        storage::wraps::shredWithoutCounting(tx, requestId);
     std::vector<AuditEvent> events{transitionEventOf(job, to, fields)};
     if (succeeded && (payload.undo || payload.toRestore))
         storage::requests::nameUndo(tx, requestId);

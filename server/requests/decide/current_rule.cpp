@@ -13,11 +13,10 @@ core::Result<void> checkRuleIsCurrent(storage::Transaction &tx,
                                       const domain::AccessRequest &request)
 {
     domain::ScopeTarget bare{.location = domain::placeOf(request).location};
-    const storage::SecretContext context =
-        storage::findSecretContext(tx, bare.location, request.storeId, std::nullopt);
-    if (context.resolvedStore)
-        bare = domain::placeIn(*context.resolvedStore, bare.location);
-    const domain::ScopeTarget place = domain::claimedPlace(bare, context.claims);
+    const auto [store, claims] = storage::findStoreAndClaims(tx, bare.location, request.storeId);
+    if (store)
+        bare = domain::placeIn(*store, bare.location);
+    const domain::ScopeTarget place = domain::claimedPlace(bare, claims);
     auto [policies, workflows] = storage::workflows::listWithPoliciesFor(tx, place);
     const auto current = domain::snapshotOf(
         domain::resolvePolicy(std::move(policies), workflows, place, request.type));

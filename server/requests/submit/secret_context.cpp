@@ -55,6 +55,33 @@ std::optional<QString> textIfSet(const QJsonValue &value)
     return value.isString() ? std::optional(value.toString()) : std::nullopt;
 }
 
+/// Completes a SELECT from `stores_meant`. Returns a row for each claim, and one for each of the
+/// projects' other environments. It uses LATERAL subqueries because with plain joins, PostgreSQL
+/// would read up to several thousand projects, environments and targets.
+QString selectWithClaims()
+{
+    return u"SELECT stores_meant.*, p.id, p.status = 'active' AS is_active, e.name AS environment, e.type, "_s +
+           columnsOf<api::EnvironmentTarget>(u"t"_s) + uR"(
+        FROM stores_meant
+        LEFT JOIN (
+            SELECT :project::uuid UNION
+            SELECT (SELECT e.project_id FROM environments e WHERE e.id = t.environment_id) FROM environment_targets t WHERE )"_s +
+           matchesSecretByIndex + uR"() AS wanted (id) ON wanted.id IS NOT NULL
+        LEFT JOIN LATERAL (SELECT * FROM projects WHERE id = wanted.id OFFSET 0) AS p ON true
+        LEFT JOIN LATERAL (SELECT * FROM environments WHERE project_id = p.id OFFSET 0) AS e ON true
+        LEFT JOIN LATERAL (SELECT * FROM store_targets WHERE environment_id = e.id OFFSET 0) AS t ON )"_s +
+           matchesSecret + u" ORDER BY t.id"_s;
+}
+
+domain::StoreFacts storeFactsFrom(const QJsonValue &json)
+{
+    return {.id = QUuid::fromString(json["id"_L1].toString()),
+            .name = json["name"_L1].toString(),
+            .names = json["names"_L1].toVariant().toStringList(),
+            .defaultMount = textIfSet(json["default_mount"_L1]),
+            .isListed = json["is_listed"_L1].toBool()};
+}
+
 SecretContext storesFrom(const Row &row)
 {
     SecretContext context{.awaitsAgent = row.flag("awaits_agent"_L1),
@@ -65,11 +92,7 @@ SecretContext storesFrom(const Row &row)
                           .hasLocks = row.flag("has_locks"_L1)};
     const QJsonObject found = row.jsonObject("found"_L1);
     for (const QJsonValue one : found["stores"_L1].toArray())
-        context.stores.push_back({.id = QUuid::fromString(one["id"_L1].toString()),
-                                  .name = one["name"_L1].toString(),
-                                  .names = one["names"_L1].toVariant().toStringList(),
-                                  .defaultMount = textIfSet(one["default_mount"_L1]),
-                                  .isListed = one["is_listed"_L1].toBool()});
+        context.stores.push_back(storeFactsFrom(one));
     if (row.flag("is_meant"_L1) && !context.stores.empty())
         context.resolvedStore = std::exchange(context.stores, {}).front();
     for (const QJsonValue one : found["rows"_L1].toArray())
@@ -80,6 +103,27 @@ SecretContext storesFrom(const Row &row)
                                 .isPresent = one["status"_L1] == "present"_L1,
                                 .wasSeen = one["status"_L1] != "unknown"_L1});
     return context;
+}
+
+/// Reads the rows of selectWithClaims().
+void addClaims(const std::vector<Row> &rows, SecretContext &context)
+{
+    for (const Row &row : rows) {
+        if (row.isNull("id"_L1))
+            continue;
+        ProjectFacts &owner = context.projects[row.uuid("id"_L1)];
+        owner.isActive = row.flag("is_active"_L1);
+        if (row.isNull("environment"_L1))
+            continue;
+        const QString name = row.text("environment"_L1);
+        const auto type = api::fromName<api::EnvironmentType>(row.text("type"_L1)).value();
+        owner.environmentTypes.insert(name, type);
+        if (!row.isNull("provider_type"_L1))
+            context.claims.push_back({.projectId = row.uuid("id"_L1),
+                                      .environment = name,
+                                      .target = objectFrom<api::EnvironmentTarget>(row),
+                                      .environmentType = type});
+    }
 }
 
 } // namespace
@@ -106,22 +150,7 @@ SecretContext findSecretContext(Transaction &tx, const domain::Location &locatio
                                 const std::optional<QUuid> &storeId,
                                 const std::optional<QUuid> &namedProject)
 {
-    // Returns a row for each claim, and one for each of the projects' other environments. It uses
-    // LATERAL subqueries because with plain joins, PostgreSQL would read up to several thousand
-    // projects, environments and targets.
-    static const QString findContext =
-        selectStores +
-        u"SELECT stores_meant.*, p.id, p.status = 'active' AS is_active, e.name AS environment, e.type, "_s +
-        columnsOf<api::EnvironmentTarget>(u"t"_s) + uR"(
-        FROM stores_meant
-        LEFT JOIN (
-            SELECT :project::uuid UNION
-            SELECT (SELECT e.project_id FROM environments e WHERE e.id = t.environment_id) FROM environment_targets t WHERE )"_s +
-        matchesSecretByIndex + uR"() AS wanted (id) ON wanted.id IS NOT NULL
-        LEFT JOIN LATERAL (SELECT * FROM projects WHERE id = wanted.id OFFSET 0) AS p ON true
-        LEFT JOIN LATERAL (SELECT * FROM environments WHERE project_id = p.id OFFSET 0) AS e ON true
-        LEFT JOIN LATERAL (SELECT * FROM store_targets WHERE environment_id = e.id OFFSET 0) AS t ON )"_s +
-        matchesSecret + u" ORDER BY t.id"_s;
+    static const QString findContext = selectStores + selectWithClaims();
 
     const auto rows = tx.query(findContext, {{"provider", location.providerType},
                                              {"ref", location.effectiveRef},
@@ -130,23 +159,33 @@ SecretContext findSecretContext(Transaction &tx, const domain::Location &locatio
                                              {"name", location.clusterName},
                                              {"mount", location.kvMount}});
     SecretContext context = storesFrom(rows.front());
-    for (const Row &row : rows) {
-        if (row.isNull("id"_L1))
-            continue;
-        ProjectFacts &owner = context.projects[row.uuid("id"_L1)];
-        owner.isActive = row.flag("is_active"_L1);
-        if (row.isNull("environment"_L1))
-            continue;
-        const QString name = row.text("environment"_L1);
-        const auto type = api::fromName<api::EnvironmentType>(row.text("type"_L1)).value();
-        owner.environmentTypes.insert(name, type);
-        if (!row.isNull("provider_type"_L1))
-            context.claims.push_back({.projectId = row.uuid("id"_L1),
-                                      .environment = name,
-                                      .target = objectFrom<api::EnvironmentTarget>(row),
-                                      .environmentType = type});
-    }
+    addClaims(rows, context);
     return context;
+}
+
+StoreAndClaims findStoreAndClaims(Transaction &tx, const domain::Location &location,
+                                  const std::optional<QUuid> &storeId)
+{
+    static const QString findByStore = uR"(
+        WITH stores_meant AS MATERIALIZED (
+            SELECT (SELECT jsonb_build_object('id', id, 'name', name, 'names', sb_store_names(id), 'default_mount', default_mount)
+                    FROM stores WHERE id = :store_id AND provider_type = :provider) AS store) )"_s +
+                                       selectWithClaims();
+
+    if (!storeId) {
+        SecretContext whole = findSecretContext(tx, location, std::nullopt, std::nullopt);
+        return {.store = std::move(whole.resolvedStore), .claims = std::move(whole.claims)};
+    }
+    const auto rows = tx.query(findByStore, {{"provider", location.providerType},
+                                             {"ref", location.effectiveRef},
+                                             {"project", std::nullopt},
+                                             {"store_id", storeId}});
+    SecretContext context;
+    addClaims(rows, context);
+    StoreAndClaims found{.claims = std::move(context.claims)};
+    if (!rows.front().isNull("store"_L1))
+        found.store = storeFactsFrom(rows.front().jsonObject("store"_L1));
+    return found;
 }
 
 } // namespace sb::storage

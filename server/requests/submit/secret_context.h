@@ -80,6 +80,17 @@ struct SecretContext
                                               const std::optional<QUuid> &storeId,
                                               const std::optional<QUuid> &namedProject);
 
+struct StoreAndClaims
+{
+    /// Like SecretContext::resolvedStore, but `isListed` may be missing.
+    std::optional<domain::StoreFacts> store = {};
+    std::vector<domain::EnvironmentClaim> claims = {};
+};
+
+/// Loads only the part of a SecretContext that decides which rule applies, which is much cheaper.
+[[nodiscard]] StoreAndClaims findStoreAndClaims(Transaction &tx, const domain::Location &location,
+                                                const std::optional<QUuid> &storeId);
+
 /// Returns nullopt if there is no such request for a store of this type.
 [[nodiscard]] std::optional<FirstPlace> findFirstPlace(Transaction &tx, const QUuid &requestId,
                                                        const QString &providerType);

@@ -74,6 +74,12 @@ std::vector<SqlValue> valuesOf(std::span<const domain::SecretWrap> wraps, const 
     return values;
 }
 
+/// Checks `encrypted_value` rather than `shredded_at`, for the same reason as in extendExpiry.
+const QString shredWraps = uR"(
+        UPDATE secret_wraps
+        SET encrypted_value = NULL, nonce = NULL, data_key_ciphertext = NULL, shredded_at = now()
+        WHERE request_id = ? AND encrypted_value IS NOT NULL)"_s;
+
 } // namespace
 
 domain::ValueTraces tracesFrom(const QJsonObject &traces)
@@ -272,13 +278,12 @@ void wraps::extendExpiry(Transaction &tx, const QUuid &requestId, qint64 atLeast
 
 int wraps::shredByRequest(Transaction &tx, const QUuid &requestId)
 {
-    // Checks `encrypted_value` rather than `shredded_at`, for the same reason as in extendExpiry.
-    static const QString shredWraps = uR"(
-        UPDATE secret_wraps
-        SET encrypted_value = NULL, nonce = NULL, data_key_ciphertext = NULL, shredded_at = now()
-        WHERE request_id = ? AND encrypted_value IS NOT NULL)"_s;
-
     return tx.execute(shredWraps, {requestId});
+}
+
+void wraps::shredWithoutCounting(Transaction &tx, const QUuid &requestId)
+{
+    tx.send(shredWraps, {requestId});
 }
 
 int wraps::remindOfValues(Transaction &tx, int limit)

@@ -94,6 +94,8 @@ void extendExpiry(Transaction &tx, const QUuid &requestId, qint64 atLeastSeconds
 /// Shreds the request's wraps: sets ciphertext, nonce and wrapped key to NULL, but keeps the rows.
 /// Returns the number of wraps that still had a value.
 int shredByRequest(Transaction &tx, const QUuid &requestId);
+/// Like `shredByRequest`, but costs no round trip.
+void shredWithoutCounting(Transaction &tx, const QUuid &requestId);
 /// Queues a reminder for each request with values still unrevealed after three quarters of their
 /// lifetime. Each value triggers at most one reminder. Returns the number of values, at most
 /// `limit`.

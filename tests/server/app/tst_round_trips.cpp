@@ -9,9 +9,12 @@
 #include <chrono>
 #include <map>
 #include <set>
+#include <stdexcept>
 #include <vector>
 
 #include <QDeadlineTimer>
+#include <QJsonArray>
+#include <QJsonDocument>
 #include <QJsonObject>
 #include <QTest>
 
@@ -86,7 +89,7 @@ const std::vector<CountedRead> &countedReads()
         {"/api/v1/requests/{id}/timeline", "request", 4},
         {"/api/v1/requests/{id}/comments", "request", 4},
         {"/api/v1/requests/{id}/undo", "executed", 4},
-        {"/api/v1/changes?id_prefix={id}", "executed", 8},
+        {"/api/v1/changes?id_prefix={id}", "executed", 7},
         {"/api/v1/wanted-values", "", 2},
         {"/api/v1/requests/{id}/wraps", "request", 4},
         {"/api/v1/requests/{id}/gitops", "request", 4},
@@ -130,6 +133,110 @@ const std::vector<CountedRead> &countedReads()
     return table;
 }
 
+/// Takes changes from submission to completion, with the calls of a client and of sb-agent.
+class WholeChanges
+{
+public:
+    /// As many as an agent has slots.
+    static constexpr int batch = 16;
+
+    /// The agent discovers enough secrets for two batches.
+    WholeChanges()
+    {
+        asAgent(u"/heartbeat"_s, '{' + about + '}');
+        QByteArrayList items;
+        while (items.size() < 2 * batch)
+            items.append(
+                uR"({"secret_ref":"shop/%1","version":"1"})"_s.arg(items.size() + 1).toUtf8());
+        asAgent(u"/secrets/bulk"_s, R"({"cluster_name":"eu","provider_type":"vault","items":[)" +
+                                        items.join(',') + "]}");
+    }
+
+    /// The agent finds the whole batch in its queue. Each change is the first for its secret.
+    void runBatch()
+    {
+        QStringList ids;
+        while (ids.size() < batch) {
+            const QString body =
+                uR"({"target_provider_type":"vault","target_secret_ref":"shop/%1","justification":"test","key_values":{"K":"v"}})"_s
+                    .arg(++m_secrets);
+            ids.append(asUser(u"/api/v1/requests"_s, u"developer"_s, body.toUtf8()));
+        }
+        workOff("discover"_L1);
+        for (const QString &id : std::as_const(ids))
+            asUser(u"/api/v1/requests/%1/approve"_s.arg(id), u"approver"_s, "{}");
+        workOff("patch"_L1);
+    }
+
+    [[nodiscard]] int calls() const { return m_calls; }
+
+    BrokerFixture fixture{[](config::ServerConfig &config) { config.requestsPerMinute = 0; }};
+
+private:
+    static inline const QByteArray about =
+        R"("stores":[{"provider_type":"vault","cluster_name":"eu"}],"abilities":["versions","inspect"])";
+
+    QJsonObject counted(const Reply &reply)
+    {
+        ++m_calls;
+        if (reply.status >= 300)
+            throw std::runtime_error(reply.body.toStdString());
+        return reply.status == 204 ? QJsonObject() : reply.object();
+    }
+
+    QString asUser(const QString &path, const QString &who, const QByteArray &body)
+    {
+        const QByteArray key = QUuid::createUuid().toByteArray();
+        return counted(fixture.post(path, who, body, {{"Idempotency-Key", key}}))
+            .value("id"_L1)
+            .toString();
+    }
+
+    QJsonObject asAgent(const QString &path, const QByteArray &body, const QByteArray &claimId = {})
+    {
+        return counted(claimId.isEmpty() ? fixture.asAgent(m_agent, "POST", path, body)
+                                         : fixture.asAgent(m_agent, "POST", path, body,
+                                                           {{"X-Claim-Id", claimId}}));
+    }
+
+    void workOff(QLatin1StringView type)
+    {
+        const QByteArray claim = '{' + about + R"(,"max_jobs":16,"max_patches":4})";
+        for (int done = 0; done < batch;) {
+            const QJsonArray jobs = asAgent(u"/jobs/claim"_s, claim).value("jobs"_L1).toArray();
+            if (jobs.isEmpty())
+                throw std::runtime_error("too few jobs");
+            for (const QJsonValue job : jobs) {
+                QCOMPARE(job["job_type"_L1].toString(), type);
+                work(job.toObject());
+                ++done;
+            }
+        }
+    }
+
+    void work(const QJsonObject &job)
+    {
+        const QString path = u"/jobs/"_s + job.value("id"_L1).toString();
+        const QByteArray claimId = job.value("claim_id"_L1).toString().toLatin1();
+        const auto state = [](const QByteArray &version) -> QByteArray {
+            return R"({"exists":true,"form":"keys","keys":["K"],"version":")" + version + "\"}";
+        };
+        QByteArray result = R"("secret":)" + state("1");
+        if (job.value("job_type"_L1) == "patch"_L1) {
+            asAgent(path + u"/write"_s, R"({"version":"1","exists":true,"return_values":true})",
+                    claimId);
+            result =
+                R"("version_before":"1","version_after":"2","unchanged_keys":[],"secret_before":)" +
+                state("1") + R"(,"secret":)" + state("2");
+        }
+        asAgent(path + u"/complete"_s, R"({"status":"succeeded",)" + result + '}', claimId);
+    }
+
+    BrokerFixture::BenchAgent m_agent = fixture.mintAgent();
+    int m_secrets = 0;
+    int m_calls = 0;
+};
+
 } // namespace
 
 class TestRoundTrips : public QObject
@@ -143,6 +250,8 @@ private Q_SLOTS:
     void requestFetchMakesExpectedRoundTripsInEachState();
     void everyGetRouteHasRoundTripCount();
     void writesMakeExpectedNumberOfRoundTrips();
+    void wholeChangeStaysWithinItsBudget();
+    void eachMemberOfDecidedSetAddsFewStatements();
     void duplicateApproverEmailsAddNoRoundTrips();
 
     void cleanupTestCase() { m_fixture.reset(); }
@@ -331,7 +440,7 @@ void TestRoundTrips::writesMakeExpectedNumberOfRoundTrips()
     // undo. With GitOps, it also looks for the applications that use the secret.
     const std::map<QByteArray, Cost> expected{{"submit", {8, 9}},    {"submit 3 values", {8, 9}},
                                               {"approve", {11, 11}}, {"heartbeat", {4, 3}},
-                                              {"claim", {5, 5}},     {"complete", {9, 10}}};
+                                              {"claim", {5, 5}},     {"complete", {7, 10}}};
     std::map<QByteArray, Cost> waited;
     const auto count = [&](const char *what, const auto &call) {
         const Cost cost = costOf(call);
@@ -358,6 +467,51 @@ void TestRoundTrips::writesMakeExpectedNumberOfRoundTrips()
     for (const auto &[what, cost] : waited)
         counts.append(what + ": " + cost.text());
     QVERIFY2(waited == expected, counts.join(", ").constData());
+}
+
+void TestRoundTrips::wholeChangeStaysWithinItsBudget()
+{
+    WholeChanges changes;
+    // The first batch also logs in and connects.
+    changes.runBatch();
+    const int callsBefore = changes.calls();
+    const int tripsBefore = test::roundTripsOf(changes.fixture);
+    changes.runBatch();
+    QCOMPARE_LE(test::roundTripsOf(changes.fixture) - tripsBefore, 40 * WholeChanges::batch);
+    QCOMPARE_LE(changes.calls() - callsBefore, 6 * WholeChanges::batch);
+    QCOMPARE(changes.fixture.count("access_requests WHERE status = 'executed'"),
+             2 * WholeChanges::batch);
+}
+
+void TestRoundTrips::eachMemberOfDecidedSetAddsFewStatements()
+{
+    BrokerFixture fixture([](config::ServerConfig &config) { config.requestsPerMinute = 0; });
+    const auto statementsToApprove = [&](int size) {
+        QJsonArray members;
+        while (members.size() < size)
+            members.append(
+                QJsonObject{{u"target_provider_type"_s, u"file"_s},
+                            {u"target_secret_ref"_s, u"set%1/%2"_s.arg(size).arg(members.size())},
+                            {u"justification"_s, u"test"_s},
+                            {u"key_values"_s, QJsonObject{{u"K"_s, u"v"_s}}}});
+        const QJsonObject set{{u"type"_s, u"patch"_s}, {u"requests"_s, members}};
+        const Reply made =
+            fixture.post(u"/api/v1/request-sets"_s, u"developer"_s, QJsonDocument(set).toJson());
+        QJsonArray ids;
+        for (const QJsonValue member : QJsonDocument::fromJson(made.body).array())
+            ids.append(member["id"_L1]);
+        const QJsonObject decision{{u"action"_s, u"approve"_s}, {u"request_ids"_s, ids}};
+        const int before = test::statementsOf(fixture);
+        (void)fixture.post(u"/api/v1/decisions"_s, u"approver"_s, QJsonDocument(decision).toJson());
+        return test::statementsOf(fixture) - before;
+    };
+    // The first set also logs in and connects.
+    (void)statementsToApprove(2);
+    const int ofTen = statementsToApprove(10);
+    const int ofFifty = statementsToApprove(50);
+    QCOMPARE(fixture.count("access_requests WHERE status = 'approved'"), 62);
+    // Two for the rule, four for the vote and one for the job. Audit rows share statements.
+    QCOMPARE((ofFifty - ofTen) / 40, 7);
 }
 
 void TestRoundTrips::duplicateApproverEmailsAddNoRoundTrips()
