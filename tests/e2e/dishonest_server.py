@@ -167,9 +167,9 @@ class Server(Service):
         self.data_key, self.claimer = os.urandom(32), None
         super().__init__()
 
-    def offer(self, kind, payload, values=(), **more):
-        """`values` are pairs of a key and the bytes that the agent gets for it."""
-        wraps = [{"wrap_id": str(uuid.uuid4()), "key_name": key} for key, _ in values]
+    def offer(self, kind, payload, values=(), types=None, **more):
+        """`values` are pairs of a key and the bytes that the agent gets for it. `types` maps keys to their types."""
+        wraps = [{"wrap_id": str(uuid.uuid4()), "key_name": key, "type": (types or {}).get(key)} for key, _ in values]
         job_id = str(uuid.uuid4())
         self.wraps[job_id] = [(wrap["wrap_id"], *pair) for wrap, pair in zip(wraps, values)]
         self.jobs.put({"id": job_id, "claim_id": str(uuid.uuid4()), "job_type": kind, "claim_expires_at": time_text(time.time() + 600),

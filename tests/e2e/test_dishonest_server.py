@@ -132,6 +132,14 @@ class Signatures(AgentTest):
             self.assertNotIn(b"canary", self.server.received + journal.read() + self.server.posted["A"])
         self.assertEqual(self.server.lock["places"][1], OPEN)
 
+    def test_the_server_neither_sets_nor_learns_a_type(self):
+        order = Order("set: A")
+        self.assert_executed(order, self.send(order, values=[("A", order.seal("A", "false"))], types={"A": "boolean"}), 2)
+        self.assertEqual(self.stored()["A"], "false")
+        self.assertEqual(self.send(Order("read: A"))["status"], "succeeded")
+        self.assertIn("A", self.server.posted)
+        self.assertNotIn(b'"type":"string"', self.server.received)
+
     def test_order_with_too_few_valid_signatures_is_refused(self):
         carl, ana, bob = USUAL
         cases = {"none": ([], "from its requester"), "no requester": ([ana, bob], "from its requester"),

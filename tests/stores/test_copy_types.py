@@ -57,6 +57,9 @@ class CopyTypes(unittest.TestCase):
                           "--reason", "move", "--yes", "--wait")
 
     def read(self, store, name):
+        # Unless it's asked for the current version, moto ignores that the agent has moved that label.
+        if store.provider == "aws-sm":
+            return json.loads(store.aws.value(store.shop + name))
         if store.provider != "vault":
             return store.values(store.shop + name)
         environment = home(store.directory, BAO_ADDR=store.bao.url, BAO_TOKEN=store.bao.token)

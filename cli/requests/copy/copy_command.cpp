@@ -7,6 +7,7 @@
 #include "cli/locks/plain_question.h"
 #include "cli/locks/signed_requests.h"
 #include "cli/requests/copy/copy_checks.h"
+#include "cli/requests/copy/copy_types.h"
 #include "cli/requests/copy/folder_copy.h"
 #include "cli/requests/read/awaited_read.h"
 #include "cli/requests/read/value_reveal.h"
@@ -18,8 +19,6 @@
 #include "shared/api/request_warnings.h"
 #include "shared/api/store_rules.h"
 #include "shared/client/inventory_api.h"
-#include "shared/codec/json_reader.h"
-#include "shared/codec/value_hints.h"
 #include "shared/core/wording.h"
 
 #include <algorithm>
@@ -231,72 +230,17 @@ void askBeforeReveal(Session &session, const Invocation &given, Copy &copy, cons
     stopAtOutdatedRead(session.orStop(fetchRequest(session, read.requestId())));
 }
 
-bool looksLikeOtherType(const core::SecretBytes &value)
-{
-    // Check the brackets before parsing, because stores accept lists and objects that exceed our
-    // parser's limits.
-    const std::string_view text = value.view();
-    if ((text.starts_with('[') && text.ends_with(']')) ||
-        (text.starts_with('{') && text.ends_with('}')))
-        return true;
-    const auto json = codec::JsonDocument::parse(viewOf(value));
-    return json && !json->root().isString();
-}
-
-/// Returns a warning if the copy may change the value's type, or an empty string otherwise. A
-/// reveal only yields bytes, so sbctl can't distinguish the number 1 from the string "1". Ends the
-/// command if the agent would refuse the value.
-QString typeWarning(const Copy &copy, const client::PatchValue &value)
-{
-    const CopySide &destination = copy.destination;
-    const QString key = core::quoted(value.keyName);
-    if (destination.isInAws() && copy.newKeys() == onlyValueKey) {
-        const QString &form = destination.preview.secretForm;
-        const QString to = core::quoted(destination.target.name);
-        const bool isBinary = form == "binary"_L1 || !codec::isPlainText(value.value.view());
-        if (isBinary && form == "text"_L1)
-            stop(terminalSafe(
-                     u"The value of %1 is binary, but %2 holds text. To convert that secret to "
-                     u"binary, store its first binary value directly in AWS."_s.arg(key, to)),
-                 exit_codes::conflict);
-        if (isBinary && form != "binary"_L1 && !destination.isNew())
-            return u"The value of %1 is binary. The change will fail unless it creates %2 or "
-                   u"replaces a whole SecretBinary."_s.arg(key, to);
-        if (isBinary != (copy.source.preview.secretForm == "binary"_L1))
-            return u"The value of %1 will be stored as %2, which differs from the source."_s.arg(
-                key, isBinary ? u"SecretBinary"_s : u"SecretString"_s);
-    }
-    if (copy.destinationForm() == CopyForm::Whole || !looksLikeOtherType(value.value))
-        return {};
-    const bool wasText =
-        copy.source.type() == "kubernetes"_L1 || copy.sourceForm() == CopyForm::Whole;
-    const bool becomesText = destination.type() == "kubernetes"_L1 || destination.isNew() ||
-                             (!destination.preview.secretForm.isEmpty() &&
-                              !destination.preview.secretKeys.contains(value.keyName));
-    if (wasText && becomesText)
-        return {};
-    return u"The value of %1 looks like a number, boolean, null, list or object. %2"_s.arg(
-        key, becomesText ? u"It will be written as text."_s
-                         : u"If the destination key already has that type, the value will be "
-                           u"written as that type. Otherwise, it will be written as text."_s);
-}
-
 int submitCopy(Session &session, const Invocation &given, const Copy &copy,
                std::vector<client::RevealedValue> revealed)
 {
     std::vector<client::PatchValue> values;
-    QStringList warnings;
     QStringList mistakes;
     for (client::RevealedValue &each : revealed) {
-        values.push_back({.keyName = copy.renamed(QStringList{each.keyName}).first(),
-                          .value = std::move(each.value)});
-        if (const QString warning = typeWarning(copy, values.back()); !warning.isEmpty())
-            warnings.append(u"Warning: "_s + terminalSafe(warning));
-        mistakes +=
-            valueMistakes(copy.destination.type(), nameOfValue(copy.source.target, each.keyName),
-                          values.back().value);
+        mistakes += valueMistakes(copy.destination.type(),
+                                  nameOfValue(copy.source.target, each.keyName), each.value);
+        values.push_back(copiedValue(copy, std::move(each)));
     }
-    confirmWarnings(session, given, mistakes + warnings,
+    confirmWarnings(session, given, mistakes + conversionWarnings(copy, values),
                     mistakes.isEmpty() ? Concern::Routine : Concern::LikelyMistake);
     const RequestTarget &target = copy.destination.target;
     return submitEach(
@@ -389,8 +333,8 @@ std::vector<Command> copyCommands()
          .help = u"Copy values from one secret to another\n\nsbctl requests a read of the source "
                  u"and waits for approval. It then reveals the values in memory and requests a "
                  u"change to the destination. sbctl never prints or saves the values, but a copy "
-                 u"still counts as a reveal. Other keys in the destination are unchanged. sbctl "
-                 u"lists any key whose value may be copied in a different format or type. Locked "
+                 u"still counts as a reveal. Other keys in the destination are unchanged. Values "
+                 u"keep their types, and sbctl warns you if the destination can't hold one. Locked "
                  u"secrets cannot be copied.\n\nThe source and destination can also both be "
                  u"folders, as in “sbctl change”. Each key then means one secret. The reads are "
                  u"decided together, and so are the changes."_s,

@@ -3,6 +3,7 @@
 #include "cli/locks/own_orders.h"
 #include "cli/locks/plain_question.h"
 #include "cli/requests/copy/copy_checks.h"
+#include "cli/requests/copy/copy_types.h"
 #include "cli/requests/read/read_submission.h"
 #include "cli/requests/read/value_reveal.h"
 #include "cli/requests/submit/set_batches.h"
@@ -90,18 +91,16 @@ public:
             [&] { checkAgain(); });
     }
 
-    [[nodiscard]] std::vector<client::PatchValue> reveal()
+    using Revealed = std::vector<std::vector<client::RevealedValue>>;
+
+    [[nodiscard]] Revealed reveal() { return revealReads(m_reads); }
+
+    [[nodiscard]] int submit(Revealed revealed)
     {
         std::vector<client::PatchValue> values;
-        for (std::vector<client::RevealedValue> &ofRead : revealReads(m_reads))
-            values.push_back({.value = std::move(ofRead.front().value)});
-        return values;
-    }
-
-    [[nodiscard]] int submit(std::vector<client::PatchValue> &values)
-    {
         QStringList mistakes;
-        for (std::size_t at = 0; at < values.size(); ++at) {
+        for (std::size_t at = 0; at < revealed.size(); ++at) {
+            values.push_back(copiedValue(copyAt(at), std::move(revealed[at].front())));
             checkValueOfMember(m_destinations[at], values[at].value);
             mistakes += valueMistakes(m_destinations[at].draft.targetProviderType,
                                       m_sources[at].name, values[at].value);
@@ -121,7 +120,9 @@ private:
     {
         return {.source = {m_sources[at], m_sources[at].preview.value()},
                 .destination = {m_destinations[at], m_destinations[at].preview.value()},
-                .keys = onlyValueKey};
+                .keys = onlyValueKey,
+                .keysOfRead = onlyValueKey,
+                .foundKeys = onlyValueKey};
     }
 
     [[nodiscard]] std::vector<QStringList> keysOfReads() const
@@ -199,7 +200,7 @@ int copyFolder(Session &session, const Invocation &given, const Folder &source)
     copy.awaitValues(timeoutOf(given));
     auto values = copy.reveal();
     try {
-        return copy.submit(values);
+        return copy.submit(std::move(values));
     } catch (const Stop &) {
         printError(u"The values have already been revealed. To try again, request a new read."_s);
         throw;

@@ -314,7 +314,9 @@ int submitWholeValues(Session &session, const Invocation &given, RequestTargets 
             set.members[at].values.push_back({.keyName = api::valueKey.toString(),
                                               .value = values[at].value.clone(),
                                               .generate = values[at].generate,
-                                              .ask = values[at].ask});
+                                              .ask = values[at].ask,
+                                              .type = values[at].type,
+                                              .copiedWrapId = values[at].copiedWrapId});
         return set;
     };
     if (targets.size() == 1) {

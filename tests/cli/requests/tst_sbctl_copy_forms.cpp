@@ -366,10 +366,14 @@ private Q_SLOTS:
                 continue;
             }
             VERIFY_MATCH(ending, u"^0 "_s);
-            if (type == kubernetes)
+            if (type == kubernetes) {
                 QCOMPARE(m_stores->read(type, crossing.name())[u"A"].toString(), u"1.10"_s);
-            else
-                QCOMPARE(m_stores->bytesOf(type, crossing.name()).trimmed(), numbers.bytes);
+                continue;
+            }
+            const QByteArray json = m_stores->bytesOf(type, crossing.name());
+            QVERIFY2(json.contains(R"("A":1.10)") &&
+                         json.contains(R"("B":[12345678901234567890,1E3])"),
+                     json.constData());
         }
     }
 
@@ -402,14 +406,16 @@ private Q_SLOTS:
         QCOMPARE(stored(u"list"_s), u"StringList a,b"_s);
         QCOMPARE(stored(u"secure"_s), u"SecureString x"_s);
         QCOMPARE(stored(u"exists"_s), u"SecureString new"_s);
-        QCOMPARE(stored(u"json"_s), uR"(String {"A":"1","B":2})"_s);
+        QVERIFY(stored(u"json"_s).startsWith(u"String {"));
+        QCOMPARE(QJsonDocument::fromJson(store.content(u"/to/json"_s)).object(),
+                 (QJsonObject{{u"A"_s, u"1"_s}, {u"B"_s, 2}}));
         QCOMPARE(m_stores->read(u"vault"_s, u"list"_s), (QJsonObject{{u"HOSTS"_s, u"a,b"_s}}));
     }
 
     void valueWithoutATypeIsOnlyCopiedIfItsTypeIsIrrelevant()
     {
         // This is what the server stores for an agent that doesn't report types.
-        const QString database = m_fixture->programs.databaseUrl();
+        const QString database = PostgresFixture::ownerUrl(m_fixture->programs.databaseUrl());
         runSql(database, "CREATE FUNCTION no_type() RETURNS trigger LANGUAGE plpgsql AS "
                          "$$ BEGIN NEW.value_type := NULL; RETURN NEW; END $$; "
                          "CREATE TRIGGER no_type BEFORE INSERT ON secret_wraps "
