@@ -18,8 +18,6 @@ public:
     /// Saves a call if the caller has already fetched the request.
     ValueOpener(const Session &session, const api::AccessRequest &unverified);
 
-    [[nodiscard]] const QUuid &requestId() const { return m_requestId; }
-
     [[nodiscard]] bool isSealed() const { return m_kept.has_value(); }
 
     /// Decrypts the value if it's sealed.

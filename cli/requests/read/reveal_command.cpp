@@ -387,7 +387,8 @@ int revealRest(Session &session, const Invocation &given, ValueOpener &opener,
         confirmOmissions(given, *request, absent, revealedBefore);
     }
     auto [values, exitCode, hasUsedUp] =
-        wraps.empty() ? RevealOutcome() : revealKeys(session, {{&opener, progress.missing}});
+        wraps.empty() ? RevealOutcome()
+                      : revealKeys(session, {{QUuid(requestId), &opener, progress.missing}});
     for (RevealedValue &value : values) {
         progress.missing.removeOne(value.keyName);
         progress.values.push_back(std::move(value));

@@ -30,10 +30,9 @@ void revealPages(const Session &session, const std::vector<KeysToReveal> &wanted
 {
     std::vector<api::RevealSelection> remaining;
     QHash<QUuid, ValueOpener *> openers;
-    for (const auto &[opener, keys] : wanted) {
-        remaining.push_back(
-            {.requestId = opener->requestId(), .keys = keys, .isSealed = opener->isSealed()});
-        openers.insert(opener->requestId(), opener);
+    for (const auto &[requestId, opener, keys] : wanted) {
+        remaining.push_back({.requestId = requestId, .keys = keys, .isSealed = opener->isSealed()});
+        openers.insert(requestId, opener);
     }
     const QString idempotencyKey = client::makeIdempotencyKey();
     while (!remaining.empty() && outcome.exitCode == exit_codes::done) {
@@ -83,7 +82,8 @@ std::vector<std::vector<RevealedValue>> revealReads(AwaitedReads &reads)
     QHash<QUuid, std::size_t> indexes;
     for (AwaitedRead &read : reads) {
         indexes.insert(read.requestId(), wanted.size());
-        wanted.push_back({.opener = &read.opener(), .keys = read.keys()});
+        wanted.push_back(
+            {.requestId = read.requestId(), .opener = &read.opener(), .keys = read.keys()});
     }
     RevealOutcome outcome = revealKeys(reads.front().session(), wanted);
     std::vector<std::vector<RevealedValue>> values(reads.size());

@@ -10,6 +10,8 @@ namespace sb::cli {
 
 struct KeysToReveal
 {
+    /// For a repeat reveal, this isn't the request that `opener` was created for.
+    QUuid requestId = {};
     ValueOpener *opener = nullptr;
     /// Empty for all of the request's keys.
     QStringList keys = {};

@@ -247,10 +247,9 @@ private Q_SLOTS:
         // The number of polls depends on the agent's speed.
         static const QRegularExpression poll(u"/requests/[-0-9a-f]{36}$"_s);
         calls.removeIf([](const QString &call) { return call.contains(poll); });
-        QVERIFY2(calls.size() <= 8 && calls.filter(u"/reveals"_s).size() == 1 &&
+        QVERIFY2(calls.size() <= 6 && calls.filter(u"/reveals"_s).size() == 1 &&
                      calls.filter(u"/wraps"_s).size() == listings,
                  qPrintable(calls.join(u'\n')));
-        qInfo("%s", qPrintable(calls.join(u' ')));
     }
 
     void copyOfFiftyNeedsNoCallPerSecret()

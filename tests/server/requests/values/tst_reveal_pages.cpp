@@ -273,6 +273,9 @@ private Q_SLOTS:
                 60'000);
             QCOMPARE(tx.query(u"SELECT FROM secret_wraps FOR UPDATE SKIP LOCKED"_s).size(), 3U);
         }
+        // The server needs this thread's event loop to respond.
+        QTRY_VERIFY_WITH_TIMEOUT(
+            reply.wait_for(std::chrono::seconds(0)) == std::future_status::ready, 60'000);
         QCOMPARE(valuesIn(reply.get()).size(), 3U);
     }
 };
