@@ -63,7 +63,8 @@ class CopyTypes(unittest.TestCase):
         if store.provider != "vault":
             return store.values(store.shop + name)
         environment = home(store.directory, BAO_ADDR=store.bao.url, BAO_TOKEN=store.bao.token)
-        return json.loads(run([program(f"{BUILD}/tests"), "kv", "get", "-format=json", "-mount=team", store.shop + name], environment).stdout)["data"]["data"]
+        done = run([program(f"{BUILD}/tests"), "kv", "get", "-format=json", "-mount=team", store.shop + name], environment)
+        return json.loads(done.stdout)["data"]["data"]
 
     def test_every_json_type_is_kept(self):
         for store in self.stores.values():
