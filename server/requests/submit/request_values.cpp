@@ -45,14 +45,17 @@ core::Result<core::SecretBytes> openValue(crypto::WrapOpener &opener,
                         .kmsKeyId = wrap.kmsKeyId});
 }
 
-core::Result<void> refuseProblemValues(const ValueChecker &checker, const Submission &submission)
+core::Result<void> refuseProblemValues(const ValueChecker &checker, const Submission &submission,
+                                       bool isMismatchedInSet)
 {
     if (!submission.refusesProblems)
         return {};
     std::vector<SentValue> sent;
     for (const SubmittedValue &value : submission.values) {
         if (value.hasValue())
-            sent.push_back({.value = value.value, .pointer = value.pointer});
+            sent.push_back({.value = value.value,
+                            .pointer = value.pointer,
+                            .isMismatchedInSet = isMismatchedInSet});
     }
     return checker.refuseProblems(sent);
 }
@@ -86,6 +89,14 @@ void recordKeyMatch(const ValueChecker &checker, std::span<domain::SecretWrap> w
     }
     if (!kept.empty())
         std::this_thread::sleep_until(paddedEnd);
+}
+
+void recordMismatchInSet(const ValueChecker &checker, domain::SecretWrap &wrap,
+                         const core::SecretBytes &value)
+{
+    checks::CheckResult result = checker.resultOf(wrap).value();
+    result.set(checks::Trait::KeyMismatchInChange);
+    checker.addResult(wrap, value, result);
 }
 
 bool hasRoomFor(storage::Transaction &tx, const QUuid &requesterId, qint64 bytes)

@@ -31,13 +31,19 @@ inline constexpr int secondsUntilRoom = 60;
 /// If `submission.refusesProblems` is set, returns PreconditionFailed for values that look like
 /// mistakes. Kept values aren't checked, because the caller may not know them.
 [[nodiscard]] core::Result<void> refuseProblemValues(const ValueChecker &checker,
-                                                     const Submission &submission);
+                                                     const Submission &submission,
+                                                     bool isMismatchedInSet = false);
 
 /// Records in the wraps' check results whether the change's private key matches its certificate,
 /// replacing the verdict that a kept value had in the corrected request. `wraps` holds the kept
 /// values, followed by the entered ones.
 void recordKeyMatch(const ValueChecker &checker, std::span<domain::SecretWrap> wraps,
                     std::span<const SubmittedValue> kept, const Submission &submission);
+
+/// Marks a wrap whose value is a private key that doesn't match the certificate in another request
+/// of its set. The value must have been checked.
+void recordMismatchInSet(const ValueChecker &checker, domain::SecretWrap &wrap,
+                         const core::SecretBytes &value);
 
 /// Limits each requester to 64 MiB of stored values, so that nobody can fill the database. New
 /// values totaling 64 KiB or less are always accepted.

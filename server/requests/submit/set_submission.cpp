@@ -4,6 +4,7 @@
 #include "server/requests/sets/set_rules.h"
 #include "server/requests/submit/request_preview.h"
 #include "server/requests/submit/request_values.h"
+#include "shared/checks/pem_blocks.h"
 #include "shared/core/clock.h"
 
 #include <algorithm>
@@ -26,6 +27,7 @@ struct SetSubmission::Staged
     QUuid id = QUuid::createUuid();
     std::vector<domain::SecretWrap> wraps = {};
     SecretPlace found = {};
+    bool hasMismatchedKey = false;
 };
 
 namespace {
@@ -132,7 +134,25 @@ SetSubmission::stage(const domain::CallContext &call, std::vector<Submission> me
             return failure(wraps);
         member.wraps = std::move(*wraps);
     }
+    compareKeyWithCertificate(staged);
     return staged;
+}
+
+void SetSubmission::compareKeyWithCertificate(std::vector<Staged> &members) const
+{
+    std::vector<Staged *> singles;
+    std::vector<const core::SecretBytes *> values;
+    for (Staged &member : members) {
+        if (member.submission.values.size() != 1 || member.wraps.empty() ||
+            member.wraps.front().checkResult.isEmpty())
+            continue;
+        singles.push_back(&member);
+        values.push_back(&member.submission.values.front().value);
+    }
+    if (const auto key = checks::findMismatchedKey(values)) {
+        singles[*key]->hasMismatchedKey = true;
+        recordMismatchInSet(m_submission.checker(), singles[*key]->wraps.front(), *values[*key]);
+    }
 }
 
 Result<std::vector<AccessRequest>> SetSubmission::prepare(Transaction &tx,
@@ -171,7 +191,8 @@ Result<void> SetSubmission::checkValues(const std::vector<Staged> &members) cons
 {
     Result<void> all;
     for (std::size_t at = 0; at < members.size(); ++at) {
-        const auto clean = m_submission.checkValues(members[at].submission);
+        const auto clean = refuseProblemValues(m_submission.checker(), members[at].submission,
+                                               members[at].hasMismatchedKey);
         if (clean)
             continue;
         const core::Failure problems = failureOfMember(at, clean.error());

@@ -42,6 +42,8 @@ private:
     /// Checks the members as far as possible without a transaction, then encrypts their values.
     [[nodiscard]] core::Result<std::vector<Staged>> stage(const domain::CallContext &call,
                                                           std::vector<Submission> members) const;
+    /// Where each secret holds a single value, a certificate and its key are separate members.
+    void compareKeyWithCertificate(std::vector<Staged> &members) const;
     /// Finds each member's place, and returns the requests to store.
     [[nodiscard]] core::Result<std::vector<domain::AccessRequest>>
     prepare(storage::Transaction &tx, const domain::CallContext &call,

@@ -46,9 +46,12 @@ core::Result<void> ValueChecker::refuseProblems(std::span<const SentValue> value
                 error.details.push_back({.pointer = sent.pointer, .detail = finding.text});
         }
     }
-    if (const auto key = checks::findMismatchedKey(all))
-        error.details.push_back(
-            {.pointer = values[*key].pointer, .detail = checks::mismatchedKeyFinding({}).text});
+    const auto key = checks::findMismatchedKey(all);
+    for (std::size_t at = 0; at < values.size(); ++at) {
+        if (at == key || values[at].isMismatchedInSet)
+            error.details.push_back(
+                {.pointer = values[at].pointer, .detail = checks::mismatchedKeyFinding({}).text});
+    }
     return error.details.empty() ? core::Result<void>() : core::failure(std::move(error));
 }
 

@@ -23,6 +23,8 @@ struct SentValue
     const core::SecretBytes &value;
     /// The JSON pointer to the value.
     QString pointer = {};
+    /// The value is a private key that doesn't match the certificate in another request of its set.
+    bool isMismatchedInSet = false;
 };
 
 class ValueChecker

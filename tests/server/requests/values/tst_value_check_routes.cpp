@@ -319,6 +319,30 @@ private Q_SLOTS:
         QVERIFY(!QJsonDocument(broker.members(id, requester)).toJson().contains("value_"));
     }
 
+    void keyIsComparedWithCertificateInAnotherSetMember()
+    {
+        test::set_broker::SetBroker broker;
+        const test::SampleKey own;
+        const auto setWith = [&](const test::SampleKey &key, const QJsonObject &more = {}) {
+            return QJsonArray{changeOf({{u"CRT"_s, QString::fromLatin1(own.certificate())}}, more),
+                              changeOf({{u"KEY"_s, QString::fromLatin1(key.pem())}},
+                                       withMember(more, u"target_secret_ref"_s, u"shop/key"_s))};
+        };
+        const auto findingsOfKey = [&](const QJsonArray &set) {
+            QStringList findings;
+            for (const QJsonValue each :
+                 broker.members(broker.submitMembers(set).first(), approver))
+                findings += findingsIn(each).filter(u"KEY"_s);
+            return findings;
+        };
+        const test::SampleKey other;
+        QCOMPARE(problemsIn(broker.trySubmitSet(setWith(other, checked))),
+                 QStringList{u"/requests/1/key_values/KEY: private key does not match the "
+                             u"certificate in this change"_s});
+        QCOMPARE(findingsOfKey(setWith(other)), QStringList{u"KEY: key_mismatch"_s});
+        QCOMPARE(findingsOfKey(setWith(own, checked)), QStringList());
+    }
+
     void valuesOfLockedSecretsAreNotChecked()
     {
         using namespace test::locked_broker;
