@@ -138,12 +138,13 @@ class Sweep(GatewayTest):
                 self.assertFalse(way == "page" and call.name in ("GET /healthz", "GET /readyz"))
         self.sweep(lambda: "doctor -o json", judge, lambda call: call.number == 1, ("503", "lost", "page", "outage"))
 
-    def sweep_agent(self, work, value_call):
+    def sweep_agent(self, work, *names):
         self.agents_gateway.spoil()
         work()
-        # A claim is open already, and a heartbeat comes by the clock.
-        chosen = [call for call in self.agents_gateway.calls if call.number == 1 and not call.name.endswith(("/claim", "/heartbeat", "/renew"))]
-        self.assertIn(Call(value_call, 1), chosen)
+        # A claim is open already, and a heartbeat comes by the clock. Only the first request makes the agent complete an inspection.
+        others = ("/claim", "/heartbeat", "/renew", "/complete", *names)
+        self.assertEqual([call for call in self.agents_gateway.calls if not call.name.endswith(others)], [])
+        chosen = [Call(name, 1) for name in names]
         for call, fault in itertools.product(chosen, (BUSY, LOST, NOTICE, PAGE, PAGE._replace(status=404))):
             with self.subTest(call=call, fault=fault):
                 self.agents_gateway.spoil_one(call, fault)
@@ -158,7 +159,7 @@ class Sweep(GatewayTest):
             value = f"value-{len(self.requests)}"
             self.check(self.attempt("request patch file other --value-stdin A --reason test", value), 0)
             self.assertEqual((self.end_of(self.requests[-1])["status"], self.secret("other")["A"]), ("executed", value))
-        self.sweep_agent(work, "POST /agents/ID/jobs/ID/write")
+        self.sweep_agent(work, "POST /agents/ID/jobs/ID/write", "POST /agents/ID/jobs/ID/complete")
 
 
 if __name__ == "__main__":
