@@ -120,7 +120,7 @@ def database_user(stage):
     stage.api(f"POST {job}/complete", {"status": "succeeded"}, claimed)
     first, second = stage.api(f"GET {request}/wraps")
     stage.api(f"POST {request}/wraps/{first['id']}/consume", {})
-    stage.api("POST /reveals", {"requests": [{"id": read["id"], "keys": [second["key_name"]]}]})
+    stage.api("POST reveals", {"requests": [{"id": read["id"], "keys": [second["key_name"]]}]})
 
     stage.api(f"POST {request}/end-access", {})
     job, claimed = claim("revoke")
