@@ -8,6 +8,7 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QScopedValueRollback>
 #include <QSemaphore>
 #include <QTcpSocket>
 
@@ -61,6 +62,7 @@ class TestSbctlSetSubmission : public QObject
 
     std::unique_ptr<FolderSite> m_site;
     std::unique_ptr<ScriptedHttpServer> m_relay;
+    QString m_directServer;
     /// How many of the next submissions lose their response.
     std::atomic<int> m_responsesToLose = 0;
     /// If set, the next submission's response waits for `m_release`.
@@ -171,12 +173,14 @@ private Q_SLOTS:
                             m_site->files.filePath(u"fifty.json"_s)));
         for (int at = 1; at <= 101; ++at)
             m_site->parameters.put(u"/shop/prod/large/L%1"_s.arg(at), QByteArray::number(at));
+        for (int at = 1; at <= 300; ++at)
+            m_site->parameters.put(u"/huge/H%1"_s.arg(at), QByteArray::number(at));
         m_site->start();
         m_relay = std::make_unique<ScriptedHttpServer>(
             [this, server = QUrl(m_site->sbctl.server)](const ScriptedRequest &request) {
                 return relay(server, request);
             });
-        m_site->sbctl.server = m_relay->url().toString();
+        m_directServer = std::exchange(m_site->sbctl.server, m_relay->url().toString());
         m_site->sbctl.login(u"developer"_s);
     }
 
@@ -277,10 +281,20 @@ private Q_SLOTS:
             // At a terminal, sbctl also previews the reads.
             const auto run = m_site->open(u"run %1 --reason x -- true"_s.arg(secrets));
             QVERIFY2(run->exitCode() == 0, run->shown());
-            const QStringList calls = takeTargets({"/wraps", "set_id="});
-            QVERIFY2(calls.size() <= 8, qPrintable(calls.join(u'\n')));
+            const QStringList calls = takeTargets();
+            QVERIFY2(calls.size() <= 16, qPrintable(calls.join(u'\n')));
+            qInfo("%lld calls", calls.size());
         }
         QCOMPARE(lookupCount(), before);
+    }
+
+    void threeHundredParametersWorkWithDefaultLimits()
+    {
+        VERIFY_MATCH(m_site->run(u"run --secret /huge/ --all --reason x -- printenv H1 H99 H300"_s),
+                     u"(?s)^0 .*\n1\n99\n300\n$"_s);
+        const QStringList calls = takeTargets();
+        QVERIFY2(calls.size() <= 30, qPrintable(calls.join(u'\n')));
+        qInfo("%lld calls", calls.size());
     }
 
     void largeFolderIsReadInSetsThatOneCommandApproves()
@@ -292,7 +306,8 @@ private Q_SLOTS:
         const QString command = QRegularExpression(u"sbctl (approve( \\w{8}){3} --set)"_s)
                                     .match(QString::fromUtf8(run->shown()))
                                     .captured(1);
-        m_site->sbctl.login(u"approver"_s);
+        // The relay handles one call at a time, and sbctl is waiting in one.
+        const QScopedValueRollback direct(m_site->sbctl.server, m_directServer);
         VERIFY_MATCH(m_site->sbctl.runLine(u"approver"_s, command).ending(), u"^0 "_s);
         QVERIFY2(run->exitCode() == 0, run->shown());
         VERIFY_MATCH(run->lines().join(u'\n'), u"\n1\n99\n101\\s*$"_s);
