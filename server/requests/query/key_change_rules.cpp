@@ -177,7 +177,8 @@ KeyChanges changeOfWholeSecret(const api::AccessRequest &request, const SecretFa
         return {.isRefreshing = facts.isRefreshing,
                 .summaryText = meaningOfValueKey + unknownKeysText(facts)};
     KeyChange change{.keyName = request.targetKeys.front()};
-    const bool hasKeys = !facts.isAbsent && !facts.isOneValue;
+    const bool hasNoValue = facts.isAbsent || (facts.isUnreadable && facts.keyCount == 0);
+    const bool hasKeys = !hasNoValue && !facts.isOneValue;
     if (request.isPatch()) {
         change.state = facts.isAbsent ? KeyState::New : KeyState::Replaced;
         change.isSuspicious = hasKeys;

@@ -289,12 +289,15 @@ private Q_SLOTS:
                         "first"),
             u"(?s)^0 .*change 3 secrets"_s);
         const auto valuesOf = [&](const QString &name) {
-            return run(u"read bao:joint/%1 --reason x -o env"_s.arg(name));
+            const SbctlRun read = m_site->sbctl.runLine(
+                u"developer"_s, u"read bao:joint/%1 --reason x -o env"_s.arg(name));
+            QStringList lines = QString::fromUtf8(read.out).split(u'\n', Qt::SkipEmptyParts);
+            lines.sort();
+            return lines.join(u' ');
         };
-        VERIFY_MATCH(valuesOf(u"db"_s), u"(?s)\nHOST=.?db.?\nPASSWORD=.?first.?\n$"_s);
-        VERIFY_MATCH(valuesOf(u"api"_s),
-                     u"(?s)\nLEGACY=.?1.?\nPASSWORD=.?second.?\nTOKEN=\\W?\\w{12}\\W?\n$"_s);
-        VERIFY_MATCH(valuesOf(u"new"_s), u"(?s)\nCERT=.?third.?\n$"_s);
+        QCOMPARE(valuesOf(u"db"_s), u"HOST='db' PASSWORD='first'"_s);
+        VERIFY_MATCH(valuesOf(u"api"_s), u"^LEGACY='1' PASSWORD='second' TOKEN='\\w{12}'$"_s);
+        QCOMPARE(valuesOf(u"new"_s), u"CERT='third'"_s);
     }
 
     void promptsOfASetNameTheSecretAndKeepValuesOutOfTheReason()
