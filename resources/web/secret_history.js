@@ -46,7 +46,7 @@ export function secretHistory(id) {
       h('span', {class: 'hint'}, details.filter(Boolean).join(' · ')),
       entry.justification && prose(entry.justification),
       entry.undo && h('strong', {}, link(entry.undo.request_id, `Undone on ${exact(entry.undo.at)}${undoneBy}`)),
-      entry.may_undo && button(entry.set_id ? 'Undo set…' : 'Undo…', askForUndo,
+      entry.may_undo && button(entry.request_set_id ? 'Undo set…' : 'Undo…', askForUndo,
         {'class': 'quiet', 'data-key': `undo ${entry.id}`, 'aria-describedby': `entry-${entry.id}`}));
   }
 

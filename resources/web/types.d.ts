@@ -422,7 +422,7 @@ interface HistoryEntry {
   text: string;
   request_id?: string;
   may_open_request: boolean;
-  set_id?: string;
+  request_set_id?: string;
   later_text?: string;
   requester_email?: string;
   justification?: string;

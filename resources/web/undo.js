@@ -191,7 +191,7 @@ function asRequest({set, ...change}) {
  * Requests an undo of a change in a secret's history. For a member of a set, that means the whole set, because its secrets may only work together.
  * @param {HistoryEntry} entry
  */
-export async function undoEntry({id, set_id: setId, may_open_request: mayOpen}) {
+export async function undoEntry({id, request_set_id: setId, may_open_request: mayOpen}) {
   if (mayOpen) {
     const own = await get(`requests/${id}`);
     return undoWithSet(own, own.set ? (await loadWholeSet(own)).members : []);

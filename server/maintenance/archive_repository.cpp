@@ -69,10 +69,13 @@ QString selectOldSets(const QString &wanted)
 }
 
 /// Returns SQL for a job as JSON. Omits `write_mark`, because an agent chooses that text itself,
-/// and it could reveal something about the written value.
+/// and it could reveal something about the written value. So could a value's type, such as `null`.
 QString jobRecord(const QString &row)
 {
-    return u"(to_jsonb(%1) - 'write_mark')"_s.arg(row);
+    return uR"((to_jsonb(%1) - 'write_mark' || CASE WHEN NOT jsonb_path_exists(%1.payload, '$.wraps[*]."type"') THEN '{}'
+        ELSE jsonb_build_object('payload', %1.payload || jsonb_build_object(
+            'wraps', ARRAY(SELECT wrap - 'type' FROM jsonb_array_elements(%1.payload -> 'wraps') wrap))) END))"_s
+        .arg(row);
 }
 
 ArchiveSql sqlOfRequests()

@@ -244,7 +244,7 @@ struct SecretHistoryEntry
                          field("later_text", &E::laterText).readableIfSet(),
                          field("request_id", &E::requestId).readableIfSet(),
                          field("may_open_request", &E::mayOpenRequest).readable(),
-                         field("set_id", &E::setId).readableIfSet(),
+                         field("request_set_id", &E::setId).readableIfSet(),
                          field("set_size", &E::setSize).readableIfSet(),
                          field("requester_name", &E::requesterName).readableIfSet(),
                          field("requester_email", &E::requesterEmail).readableIfSet(),

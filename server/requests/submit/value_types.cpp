@@ -120,7 +120,8 @@ Result<void> checkIsCopy(storage::Transaction &tx, const QUuid &requesterId,
         // Numbers and the like aren't marked as unencrypted, so they must come from the same read
         // as the strings that are.
         if (!original || original->consumedByUser != requesterId || original->type != value.type ||
-            original->byteLength != std::ssize(value.value.view()) ||
+            (original->byteLength != std::ssize(value.value.view()) &&
+             !(submission.hasPlaceholders && value.value.isEmpty())) ||
             original->requestId != readId.value_or(original->requestId))
             return failure(ErrorCode::InvalidValue,
                            u"An unencrypted parameter can only be created as a copy of another "

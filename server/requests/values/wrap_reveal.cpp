@@ -7,6 +7,7 @@
 #include "server/requests/request_audit.h"
 #include "server/requests/request_permissions.h"
 #include "server/requests/request_visibility.h"
+#include "server/requests/submit/request_values.h"
 #include "server/requests/values/reveal_page_rules.h"
 #include "server/requests/values/secret_wrap_repository.h"
 #include "server/requests/values/wrap_state.h"
@@ -221,12 +222,7 @@ Result<Audited<RevealedPage>> revealChecked(Transaction &tx, crypto::Kms &kms,
     RevealedPage page;
     crypto::WrapOpener opener(kms);
     for (const SecretWrap &wrap : wraps) {
-        auto value =
-            opener.open({.wrapId = wrap.id, .requestId = wrap.requestId, .keyName = wrap.keyName},
-                        {.ciphertext = wrap.encryptedValue,
-                         .nonce = wrap.nonce,
-                         .wrappedKey = wrap.dataKeyCiphertext,
-                         .kmsKeyId = wrap.kmsKeyId});
+        auto value = openValue(opener, wrap);
         if (!value)
             return failure(value);
         const QByteArray hash = crypto::sha256(value->span()).toHex();

@@ -69,8 +69,8 @@ core::Result<void> checkIsReadyFor(const AccessRequest &request, const QUuid &us
     return {};
 }
 
-core::Result<RevealKind> checkMayReveal(const SecretWrap &wrap, const AccessRequest &request,
-                                        const QUuid &userId, const QByteArray &mark)
+core::Result<void> checkMayReveal(const SecretWrap &wrap, const AccessRequest &request,
+                                  const QUuid &userId, const QByteArray &mark)
 {
     if (request.type == RequestType::Read && (wrap.requestId != request.id || wrap.supersededAt))
         return core::failure(core::ErrorCode::NotFound,
@@ -81,7 +81,7 @@ core::Result<RevealKind> checkMayReveal(const SecretWrap &wrap, const AccessRequ
         request.status != RequestStatus::Executed || wrap.expired || wrap.shreddedAt;
     if (wrap.consumedAt) {
         const bool isSameCall = !mark.isEmpty() && mark == wrap.revealMark;
-        return isSameCall && !isGone ? core::Result<RevealKind>(RevealKind::Again) : revealed();
+        return isSameCall && !isGone ? core::Result<void>() : revealed();
     }
     if (request.status == RequestStatus::Rejected || request.status == RequestStatus::Cancelled)
         return core::failure(core::ErrorCode::WrapExpired,
@@ -91,7 +91,7 @@ core::Result<RevealKind> checkMayReveal(const SecretWrap &wrap, const AccessRequ
                              request.accessEndsAt && !request.accessIsRunning.value_or(false)
                                  ? u"Access has ended, and this value was deleted."_s
                                  : u"This value was deleted before it was revealed."_s);
-    return isGone ? core::Result<RevealKind>(expired()) : RevealKind::First;
+    return isGone ? expired() : core::Result<void>();
 }
 
 bool shredsWraps(RequestType type, RequestStatus status)

@@ -30,12 +30,6 @@ QString auditAction(FetchKind kind);
 core::Result<FetchKind> checkAgentFetch(const SecretWrap &wrap, const api::Job &job,
                                         const std::optional<QUuid> &claimId);
 
-enum class RevealKind {
-    First,
-    /// A retry of the same call after its response was lost.
-    Again,
-};
-
 /// The part of `checkMayReveal` that doesn't depend on a value.
 core::Result<void> checkIsReadyFor(const AccessRequest &request, const QUuid &userId);
 
@@ -46,8 +40,8 @@ core::Result<void> checkIsReadyFor(const AccessRequest &request, const QUuid &us
 /// - 403 forbidden: the user is not the requester
 /// - 409 not_ready: the request is not executed yet
 /// - 410 wrap_consumed or wrap_expired
-core::Result<RevealKind> checkMayReveal(const SecretWrap &wrap, const AccessRequest &request,
-                                        const QUuid &userId, const QByteArray &mark);
+core::Result<void> checkMayReveal(const SecretWrap &wrap, const AccessRequest &request,
+                                  const QUuid &userId, const QByteArray &mark);
 
 /// Returns whether the request's ciphertexts are destroyed when it reaches this status.
 bool shredsWraps(RequestType type, RequestStatus status);

@@ -366,7 +366,7 @@ private Q_SLOTS:
         m_broker->write(jobs[ids[1]]);
         QCOMPARE(eachOf(m_broker->changes(query), u"id"_s), ids.first(2));
         QCOMPARE(m_broker->changes(query)[0][u"set"][u"is_open"], false);
-        QCOMPARE(m_broker->entry(ids[1])[u"set_id"], ids[0]);
+        QCOMPARE(m_broker->entry(ids[1])[u"request_set_id"], ids[0]);
         QCOMPARE(m_broker->entry(ids[1])[u"set_size"], 3);
 
         const Reply refused =

@@ -1,5 +1,6 @@
 // The types that a change specifies for its values: how they're validated, which agents get the
 // job, and who may create an unencrypted parameter.
+#include "server/maintenance/archive_repository.h"
 #include "tests/support/broker/secret_fixture.h"
 #include "tests/support/json_text.h"
 
@@ -265,6 +266,32 @@ private Q_SLOTS:
             {{u"action"_s, u"approve"_s}, {u"request_ids"_s, QJsonArray{ids[0]}}}, u"approver"_s);
         QVERIFY2(confirmation.body.contains("created without encryption"),
                  confirmation.body.constData());
+    }
+
+    void checkAcceptsAPlaceholderForACopy()
+    {
+        ParameterSite site;
+        const QJsonObject draft =
+            changeOf(parameters, {{u"value"_s, typed({}, plain, site.wrapOf(plain))}});
+        const test::Reply reply = site.send("POST", u"/requests/check"_s, draft, u"developer"_s);
+        QVERIFY2(reply.status / 100 == 2, reply.body.constData());
+    }
+
+    void archiveHasNoTypes()
+    {
+        ParameterSite site;
+        const QString id =
+            site.submitApproved(changeOf(parameters, {{u"FLAG"_s, typed(u"null"_s, u"null"_s)}}));
+        const QJsonObject job = site.agent.claim(u"patch"_s);
+        QCOMPARE(typesIn(job), u"FLAG:null"_s);
+        site.agent.complete(job);
+        storage::Transaction tx(site.db.database.connection());
+        const auto archived = storage::ArchiveRepository(QDate::currentDate().addDays(2))
+                                  .list(tx, domain::ArchiveKind::Request, {}, 100);
+        QCOMPARE(archived.size(), 1U);
+        const QByteArray record = archived.front().record;
+        QVERIFY(record.contains(id.toLatin1()) && record.contains("wrap_id"));
+        QVERIFY2(!record.contains(R"("null")"), record.constData());
     }
 
     void parameterIsNotCreatedUnlessItsApproverWasWarned()

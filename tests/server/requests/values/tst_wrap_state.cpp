@@ -144,8 +144,8 @@ private Q_SLOTS:
                                      .status = RequestStatus(status)}};
         const auto result = checkMayReveal(wrap, request, user, sameCall);
         const QString actual = !result ? core::errorCodeName(result.error().code).toString()
-                               : *result == RevealKind::First ? u"ok"_s
-                                                              : u"again"_s;
+                               : !wrap.consumedAt ? u"ok"_s
+                                                  : u"again"_s;
         QTEST(actual, "expected");
         // Without a mark, each call is the first one.
         const auto unmarked = checkMayReveal(wrap, request, user, {});
