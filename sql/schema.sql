@@ -35,7 +35,7 @@ $$;
 -- If an agent is online, `live` is true. With `in_detail`, further members say which abilities at least one online agent has. `trouble`
 -- is then set if every online agent reports trouble with the store.
 -- If no agent is online, `unserved` says whether agents exist, but none for this request.
--- Last changed in 0138_named_stores.sql.
+-- Last changed in 0140_value_types.sql.
 CREATE FUNCTION sb_agents_for(store uuid, provider text, in_detail boolean) RETURNS jsonb
     LANGUAGE plpgsql STABLE
     SET plan_cache_mode TO 'force_generic_plan'
@@ -51,7 +51,7 @@ BEGIN
     SELECT jsonb_build_object('live', true, 'generate', bool_or(abilities ? 'generate'), 'remove', bool_or(abilities ? 'remove'),
                               'undo', bool_or(abilities ? 'undo'), 'any_names', bool_or(abilities ? 'any_names'),
                               'delete', bool_or(abilities ? 'delete'), 'delete any_names', bool_or(abilities ?& '{delete,any_names}'),
-                              'trouble', CASE WHEN count(trouble) = count(*) THEN max(trouble) END)
+                              'types', bool_or(abilities ? 'types'), 'trouble', CASE WHEN count(trouble) = count(*) THEN max(trouble) END)
     INTO live FROM sb_agents_of(store, provider) WHERE is_online HAVING count(*) > 0;
     IF live IS NOT NULL THEN
         RETURN live;
@@ -164,6 +164,8 @@ CREATE TABLE access_requests (
     kept_since jsonb,
     newer_values_shown_until timestamp with time zone,
     overtaken_by uuid,
+    value_types jsonb DEFAULT '{}'::jsonb NOT NULL,
+    shares_reason boolean DEFAULT false NOT NULL,
     CONSTRAINT access_requests_generated_values_check CHECK ((jsonb_typeof(generated_values) = 'object'::text)),
     CONSTRAINT access_requests_status_check CHECK ((status = ANY (ARRAY['pending'::text, 'approved'::text, 'rejected'::text, 'cancelled'::text, 'executed'::text, 'failed'::text, 'expired'::text]))),
     CONSTRAINT access_requests_target_keys_check CHECK ((jsonb_typeof(target_keys) = 'array'::text)),
@@ -329,6 +331,7 @@ CREATE TABLE secrets (
     other_version_at timestamp with time zone,
     json_error text,
     changed_in_store_at timestamp with time zone,
+    unreadable_version text,
     CONSTRAINT secrets_form_check CHECK ((form = ANY (ARRAY['keys'::text, 'text'::text, 'binary'::text]))),
     CONSTRAINT secrets_status_check CHECK ((status = ANY (ARRAY['present'::text, 'missing'::text, 'unknown'::text])))
 );
@@ -672,6 +675,15 @@ CREATE FUNCTION sb_is_signed_with(signatures jsonb, keys jsonb) RETURNS boolean
                        IN decode(regexp_replace(signature, '-----[A-Z ]+-----', '', 'g'), 'base64')) > 0);
 END $_$;
 
+-- Whether the secret `s` is disabled or has no value yet. `unreadable_version` is the version of which a discovery said so, or empty if there
+-- was none. Comparing it with the current version means that any write ends this state, and that a late listing can't bring it back.
+-- Last changed in 0142_unreadable_secrets.sql.
+CREATE FUNCTION sb_is_unreadable(s secrets) RETURNS boolean
+    LANGUAGE sql IMMUTABLE
+    AS $$
+    SELECT (s.status = 'present' AND s.unreadable_version = coalesce(s.version, '')) IS TRUE
+$$;
+
 -- What a request shows of its job. `same` is the sb_same_secrets of the job's secret. Returns a JSON object:
 -- - note: the note of a job that is queued or has succeeded.
 -- - passed_change: the job is a read, and was claimed while an earlier change of the secret was unfinished.
@@ -775,16 +787,19 @@ CREATE FUNCTION sb_key_times(same uuid[], keys jsonb) RETURNS jsonb
               GROUP BY named.name) AS times);
 END $$;
 
--- What the server knows of the secret `s`, as JSON for domain::SecretFacts: whether the secret is absent or was changed outside, and
--- which keys the secret has. Leaves out the keys and `is_absent` if a change may have written since an agent has last seen the secret.
+-- What the server knows of the secret `s`, as JSON for domain::SecretFacts: whether the secret is absent, unreadable or was changed outside,
+-- and which keys the secret has. Leaves out the keys and `is_absent` if a change may have written since an agent has last seen the secret.
 -- `s` must not be a merged row. `same` is its sb_same_secrets, or NULL to have them read. `keys` is passed to sb_key_times.
--- Last changed in 0137_bounded_warnings.sql.
+-- Last changed in 0142_unreadable_secrets.sql.
 CREATE FUNCTION sb_known_facts(s secrets, same uuid[], keys jsonb) RETURNS jsonb
     LANGUAGE plpgsql STABLE
     SET plan_cache_mode TO 'force_generic_plan'
     AS $$ DECLARE
     facts jsonb := '{}';
 BEGIN
+    IF sb_is_unreadable(s) THEN
+        facts := '{"is_unreadable": true}';
+    END IF;
     IF s.status <> 'present' AND (s.missing_at IS NOT NULL OR sb_is_in_discovered_place(s.store_id, s.kv_mount, s.secret_ref)) THEN
         same := coalesce(same, sb_same_secrets(s.id));
         facts := jsonb_build_object('is_unseen', NOT EXISTS (SELECT FROM secrets o WHERE o.id = ANY (same) AND o.status = 'present'));
@@ -863,6 +878,30 @@ BEGIN
     END IF;
     RETURN QUERY SELECT * FROM idempotency_keys k
                  WHERE k.identity = caller AND k.method = call_method AND k.path = call_path AND k.key = call_key AND k.expires_at > now();
+END $$;
+
+-- Locks all values of these requests, but never waits for one while it holds another. Withdrawing a set, ending an access and disabling a
+-- user each go through requests in their own order, so no fixed order would rule out a deadlock.
+-- Last changed in 0143_lock_values.sql.
+CREATE FUNCTION sb_lock_values(requests uuid[]) RETURNS void
+    LANGUAGE plpgsql
+    AS $$ DECLARE
+    busy uuid;
+BEGIN
+    LOOP
+        BEGIN
+            PERFORM FROM secret_wraps WHERE id = busy FOR UPDATE;
+            SELECT w.id INTO busy FROM secret_wraps w
+            WHERE w.request_id = ANY ((SELECT requests)::uuid[])
+              AND (SELECT true FROM secret_wraps l WHERE l.id = w.id FOR UPDATE SKIP LOCKED) IS NULL
+            LIMIT 1;
+            EXIT WHEN busy IS NULL;
+            RAISE object_in_use;
+        EXCEPTION WHEN object_in_use THEN
+            -- Leaving the block with an error has released its locks.
+            NULL;
+        END;
+    END LOOP;
 END $$;
 
 -- The IDs of all requests of a timed access: `first_id`, which has asked for the access, and each repeated read ("look") within
@@ -2567,6 +2606,7 @@ CREATE TABLE secret_wraps (
     reminder_added_at timestamp with time zone,
     is_binary boolean DEFAULT false NOT NULL,
     check_result bytea,
+    value_type text,
     CONSTRAINT secret_wraps_algorithm_check CHECK ((algorithm = 'AES-256-GCM'::text)),
     CONSTRAINT secret_wraps_byte_length_check CHECK ((byte_length >= 0)),
     CONSTRAINT secret_wraps_check CHECK (((encrypted_value IS NULL) = (shredded_at IS NOT NULL))),
