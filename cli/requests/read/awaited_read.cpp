@@ -63,9 +63,12 @@ void AwaitedRead::takeExisting(const QString &name)
     const auto used = std::erase_if(usable, [](const WrapInfo &wrap) {
         return wrap.consumed || wrap.expiresAt <= core::SystemClock().now();
     });
-    if (used > 0 || usable.empty() || std::ssize(usable) < m_keys.size())
+    if (used > 0 || usable.empty() || std::ssize(usable) < m_keys.size()) {
+        // The values will belong to the new request.
+        m_opener.reset();
         begin(m_session.tryCall(m_session.requests().revealAgain, id, m_keys,
                                 client::makeIdempotencyKey()));
+    }
 }
 
 void AwaitedRead::printIfChanged(const QString &state)
