@@ -39,7 +39,7 @@ class Relay(http.server.BaseHTTPRequestHandler):
         name = f"{self.command} {self.path.removeprefix('/api/v1').split('?')[0]}"
         headers = {key.lower(): value for key, value in response.getheaders()}
         for ending, lie in list(self.server.lies.items()):
-            if name.endswith(ending):
+            if name.endswith(ending) and status != 304:
                 status = 201 if name in ("POST /requests", "POST /requests/signed") else 200
                 content = json.dumps(lie(json.loads(content))).encode()
                 headers["content-type"] = "application/json"

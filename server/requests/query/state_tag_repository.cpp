@@ -58,8 +58,9 @@ StateTags state_tags::find(Transaction &tx, const std::vector<WaitTarget> &targe
     static const QString findTags = uR"(
         WITH wanted AS MATERIALIZED (
             SELECT target.*, coalesce(r.set_id, r.id) AS group_id,
-                   CASE WHEN NOT target.is_set THEN concat(r.status, CASE WHEN r.status = 'approved'
-                        THEN sb_job_facts(r.job_id, sb_same_secrets(r.secret_id)) - 'passed_change' END) END AS own_state
+                   CASE WHEN NOT target.is_set THEN concat(r.status, CASE WHEN r.status = 'approved' THEN (
+                       SELECT concat(job ->> 'note', job -> 'untaken', job -> 'abandoned', job -> 'held_up' = 'true')
+                       FROM sb_job_facts(r.job_id, sb_same_secrets(r.secret_id)) AS job) END) END AS own_state
             FROM %1 CROSS JOIN LATERAL (
                 SELECT id, set_id, status, job_id, secret_id FROM access_requests WHERE id = target.id OFFSET 0) AS r),
         members AS MATERIALIZED (

@@ -136,6 +136,12 @@ private Q_SLOTS:
         QVERIFY(changes(path, [&] { m_broker->write(job); }));
     }
 
+    void claimOfReadKeepsTheTag()
+    {
+        const QString id = m_broker->submitId(SetBroker::readOf(u"free/a"_s, {u"K"_s}));
+        QVERIFY(!changes(pathOfRequest(id), [&] { QVERIFY(m_broker->claimAll().contains(id)); }));
+    }
+
     void tagFollowsEnteredValuesCorrectionsAndExpiry()
     {
         const QJsonObject ask{{u"ask"_s, QJsonObject{{u"email"_s, u"colleague@example.org"_s}}}};
