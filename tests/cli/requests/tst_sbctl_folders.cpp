@@ -231,8 +231,7 @@ private Q_SLOTS:
         QCOMPARE(m_site->requestCount(), before);
 
         const auto change = m_site->open(line + u" --wait"_s);
-        QVERIFY2(replyTo(*change, "approvers): ", "x") && replyTo(*change, "approvers): ", "OPS-2"),
-                 change->shown());
+        QVERIFY2(replyTo(*change, "): ", "x") && replyTo(*change, "): ", "OPS-2"), change->shown());
         QVERIFY2(change->exitCode() == 0, change->shown());
         QCOMPARE(statusesOf(newestSet()), u"executed executed"_s);
     }
