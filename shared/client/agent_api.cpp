@@ -113,7 +113,7 @@ ApiResult<ClaimedJob> claimedJob(const HttpResponse &response, const codec::Json
     return job;
 }
 
-ApiResult<std::vector<ClaimedJob>> claimedJobs(const HttpResponse &response)
+ApiResult<std::vector<ClaimedJob>> claimedJobs(const HttpResponse &response, int maxJobs)
 {
     std::vector<ClaimedJob> jobs;
     if (response.status == 204)
@@ -128,6 +128,9 @@ ApiResult<std::vector<ClaimedJob>> claimedJobs(const HttpResponse &response)
     if (const auto read = reader.finish(); !read)
         return malformedWithDetails(response, read.error());
     for (const codec::JsonNode &node : list.value().elements()) {
+        if (std::ssize(jobs) >= maxJobs)
+            return malformedWithDetails(
+                response, {.message = u"It has more jobs than the agent asked for."_s});
         auto job = claimedJob(response, node);
         if (!job)
             return apiFailure(job);
@@ -365,7 +368,9 @@ void AgentApi::claim(std::chrono::seconds wait,
          .headers = {{"Prefer"_ba, "wait=" + QByteArray::number(qint64(wait.count()))}},
          .body = json.take(),
          .timeout = wait + shortCall},
-        context, std::move(callback), claimedJobs);
+        context, std::move(callback), [maxJobs = room.maxJobs](const HttpResponse &response) {
+            return claimedJobs(response, maxJobs);
+        });
 }
 
 void AgentApi::renew(const JobClaim &claim, QObject *context,

@@ -86,6 +86,22 @@ private Q_SLOTS:
         QVERIFY(!seen.body.contains("stores"));
     }
 
+    void claimWithMoreJobsThanRequestedIsMalformed()
+    {
+        const QByteArray one = claimBody(core::timestampFromText(u"2031-05-30T10:11:12Z").value());
+        Fixture fixture({.body = one.chopped(2) + ',' + one.sliced(one.indexOf('[') + 1)});
+        const auto claimUpTo = [&](int maxJobs) {
+            return client::await<std::vector<client::ClaimedJob>>(
+                [&](QObject *context, auto callback) {
+                    fixture.api.claim(20s, {}, {.maxJobs = maxJobs}, context, callback);
+                });
+        };
+        QVERIFY(claimUpTo(2).has_value());
+        const auto jobs = claimUpTo(1);
+        QVERIFY(!jobs.has_value());
+        QVERIFY2(jobs.error().toText().contains("more jobs"_L1), qPrintable(jobs.error().toText()));
+    }
+
     void leaseIsCorrectInTheHourThatLocalTimeSkips()
     {
         const auto restoreZone = qScopeGuard([] {
