@@ -1,5 +1,6 @@
 #include "agent/app/running_job.h"
 
+#include "agent/jobs/blocked_report.h"
 #include "agent/jobs/discovery.h"
 #include "agent/lock/locked_jobs.h"
 #include "agent/providers/kept_clients.h"
@@ -22,17 +23,6 @@ namespace {
 /// completion until another agent claims the job.
 constexpr auto completionGrace = 60s;
 constexpr auto minRenewal = 200ms;
-
-/// Removes all key names from the report. Returns true if there were any.
-bool dropKeys(client::JobReport &report)
-{
-    bool hadKeys = std::exchange(report.unchangedKeys, std::nullopt).has_value();
-    for (auto *state : {&report.secretBefore, &report.secret}) {
-        if (*state && std::exchange((*state)->keys, std::nullopt))
-            hadKeys = true;
-    }
-    return hadKeys;
-}
 
 } // namespace
 
@@ -224,11 +214,7 @@ JobOutcome RunningJob::report(const client::AgentApi &api, const core::Result<Jo
         // During a shutdown there is only time for one attempt.
         if (!isTooLate && !isInOutage && retry.allowsRetryAfter(error, stop))
             continue;
-        // A firewall or proxy may block the report because of the key names in it. The outcome must
-        // still get through, so retry without them.
-        const bool isRefused = (!error.isTransient() || error.isFromGateway()) &&
-                               error.error.code != core::ErrorCode::ClaimLost;
-        if (isRefused && dropKeys(jobReport))
+        if (dropKeyNamesAfter(error, jobReport))
             continue;
         // If a gateway is responding instead of the server, keep retrying a success report for as
         // long as in any other outage.

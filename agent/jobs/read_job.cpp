@@ -1,5 +1,6 @@
 #include "agent/jobs/read_job.h"
 
+#include "agent/jobs/blocked_report.h"
 #include "agent/jobs/job_work.h"
 #include "agent/providers/plain_value.h"
 #include "agent/providers/retry.h"
@@ -129,12 +130,11 @@ public:
         const auto start = [&](QObject *context, ApiCallback<void> done) {
             m_tools.api.complete(m_job.claim, report, context, std::move(done));
         };
-        auto sent = send(start);
-        // A firewall may object to the name of a key that wasn't even requested.
-        if (!sent && sent.error().code == ErrorCode::Unavailable && !m_stop.stop_requested() &&
-            report.secret && std::exchange(report.secret->keys, std::nullopt))
-            return send(start);
-        return sent;
+        // Wait for the response even if the job is stopped meanwhile. Completing the job ends its
+        // claim, so a renewal can be refused before we learn that the read has succeeded.
+        return send(start, {}, [&](const client::ApiError &error) {
+            return dropKeyNamesAfter(error, report);
+        });
     }
 
 private:
@@ -142,25 +142,32 @@ private:
     {
         const QByteArrayList values = std::exchange(m_values, {});
         m_bytes = 0;
-        return send([&](QObject *context, ApiCallback<void> done) {
+        const auto start = [&](QObject *context, ApiCallback<void> done) {
             m_tools.api.postValues(m_job.claim, values, context, std::move(done));
-        });
+        };
+        return send(start, m_stop, [](const client::ApiError &) { return false; });
     }
 
-    /// Like callWithRetry, but checks before each attempt that the job is still allowed.
-    template <typename Start> [[nodiscard]] Result<void> send(const Start &start) const
+    /// Like callWithRetry, but checks before each attempt that the job is still allowed. `cancel`
+    /// ends an attempt early. After the last retry, `amend` may change the call and return true to
+    /// try again.
+    template <typename Start, typename Amend>
+    [[nodiscard]] Result<void> send(const Start &start, const std::stop_token &cancel,
+                                    const Amend &amend) const
     {
+        const QString what = u"Could not send the values to the server."_s;
         ServerRetry retry(m_tools.random, {.first = std::chrono::milliseconds(200),
                                            .max = std::chrono::seconds(10)});
-        for (;;) {
+        while (!m_stop.stop_requested()) {
             if (const auto allowed = m_tools.checkAllowed(); !allowed)
                 return allowed;
-            const auto response = client::await<void>(start, m_stop);
+            const auto response = client::await<void>(start, cancel);
             if (response)
                 return {};
-            if (!retry.allowsRetryAfter(response.error(), m_stop))
-                return serverRefusal(u"Could not send the values to the server."_s, response);
+            if (!retry.allowsRetryAfter(response.error(), m_stop) && !amend(response.error()))
+                return serverRefusal(what, response);
         }
+        return failure(ErrorCode::Unavailable, what);
     }
 
     const JobTools &m_tools;

@@ -194,6 +194,30 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->endOf(job).status, u"succeeded"_s);
     }
 
+    void readSucceedsIfRenewalIsRefusedAfterItsCompletion()
+    {
+        // The first renewal is due within a second, long before the completion's response.
+        m_fixture->plane.setLease(3s);
+        const auto isComplete = std::make_shared<bool>(false);
+        m_fixture->plane.intercept([isComplete](const ScriptedRequest &request) {
+            std::optional<ScriptedResponse> response;
+            if (request.target.endsWith("/complete")) {
+                *isComplete = true;
+                response = ScriptedResponse{.status = 204, .delay = 3s};
+            }
+            if (request.target.endsWith("/renew") && *isComplete)
+                response = ScriptedResponse{.status = 409, .body = R"({"error":"claim_lost"})"};
+            return response;
+        });
+        m_fixture->writeSecret(u"app"_s, R"({"K":"v"})");
+        m_fixture->plane.addRead(u"file"_s, u"app"_s, {});
+        m_fixture->start();
+        QTRY_VERIFY(
+            m_fixture->agent->probe(u"/metrics"_s)
+                .second.contains(R"(sb_agent_jobs_total{outcome="succeeded",type="read"} 1)"));
+        QVERIFY(m_fixture->plane.count("/renew") >= 1);
+    }
+
     void valueTransfersAreRetriedAfterDroppedConnection()
     {
         const auto seen = std::make_shared<std::map<QByteArray, int>>();
