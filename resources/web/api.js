@@ -252,9 +252,9 @@ export function remove(path) {
 /**
  * Returns a function that sends the POST requests of one button. Each press gets its own Idempotency-Key. If a response is lost, the call is retried
  * with the same key, so the server acts only once.
- * @param {{isDecision?: boolean}} options
+ * @param {{isDecision?: boolean, seeError?: (error: unknown) => void}} options `seeError` receives the error of every attempt.
  */
-export function poster({isDecision = false} = {}) {
+export function poster({isDecision = false, seeError} = {}) {
   let pending = {text: '', key: ''};
   return async (/** @type {string} */ path, /** @type {unknown} */ body = undefined) => {
     const text = JSON.stringify([path, body]);
@@ -265,6 +265,7 @@ export function poster({isDecision = false} = {}) {
         pending = {text: '', key: ''};
         return result;
       } catch (error) {
+        seeError?.(error);
         // The server doesn't store errors under the key, so the next press can reuse it.
         if (attempt === 3 || !isProblem(error, 'offline', 'in_progress', 'unavailable')) throw error;
         await new Promise((resolve) => setTimeout(resolve, attempt * 500));

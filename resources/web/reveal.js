@@ -1,11 +1,11 @@
 // The values of a read. The server hands out each one only once, when the user clicks Reveal. After that, it only exists in this page's memory, and
 // is only in the DOM while it is shown.
-import {get, isProblem, poster} from './api.js';
+import {get, isProblem, isUnclear, poster} from './api.js';
 import {fromBase64, textOf} from './bytes.js';
 import {copy} from './clipboard.js';
 import {button, h, setText, update} from './dom.js';
 import {envLine} from './env_text.js';
-import {Cancelled, faultLine, runner} from './forms.js';
+import {faultLine, runner} from './forms.js';
 import {reloadData} from './router.js';
 import {maxClockError, secondsUntil} from './time.js';
 import {download} from './value_files.js';
@@ -25,7 +25,17 @@ import {counted, visible} from './words.js';
  * @typedef {object} RevealCall
  * @property {Wrap[]} wraps
  * @property {ReturnType<typeof poster>} post
+ * @property {() => boolean} mayHaveWorked True once any attempt has had an unclear outcome.
  */
+
+/**
+ * @param {Wrap[]} wraps
+ * @returns {RevealCall}
+ */
+function revealCall(wraps) {
+  let wasUnclear = false;
+  return {wraps, post: poster({seeError: (error) => wasUnclear ||= isUnclear(error)}), mayHaveWorked: () => wasUnclear};
+}
 
 /**
  * @param {string} base64
@@ -89,8 +99,8 @@ export function revealedValues(requestId, wiped) {
     const keys = call.wraps.map((wrap) => wrap.key_name ?? '');
     /** @type {{values: {wrap_id: string, value: string}[]}} */
     const {values} = await call.post('reveals', {requests: [{id: requestId, keys}]}).catch((error) => {
-      // After any other error, keep the call. The server may have handed out the values, and only the same Idempotency-Key can retrieve them.
-      if (isProblem(error, 'wrap_consumed', 'wrap_expired') || error instanceof Cancelled) settle();
+      // Keep the call if the server may have handed out the values, because only the same Idempotency-Key can retrieve them.
+      if (isProblem(error, 'wrap_consumed', 'wrap_expired') || !call.mayHaveWorked()) settle();
       throw error;
     });
     settle();
@@ -111,7 +121,7 @@ export function revealedValues(requestId, wiped) {
     for (let left = wanted; left.length > 0; left = left.filter((wrap) => !received.has(wrap.id))) {
       // Stop if the user has left the page, because any value revealed now would be lost.
       if (listening.signal.aborted) return;
-      await revealPage(left.map((wrap) => asked.get(wrap.id)).find(Boolean) ?? {wraps: left, post: poster()});
+      await revealPage(left.map((wrap) => asked.get(wrap.id)).find(Boolean) ?? revealCall(left));
     }
     reloadData();
   }

@@ -130,6 +130,31 @@ void sendValuesOfAnyKind(Visitor &person, WebFixture &fixture, const QTemporaryD
     }
 }
 
+/// Reveals HOST, and leaves the reveal of NAME in doubt.
+void revealDespiteRefusals(Visitor &person)
+{
+    person.browser.evaluate(uR"(
+        const real = fetch;
+        window.faults = ['First refusal.'];
+        window.fetch = async (url, options) => {
+            const fault = url.href.endsWith('/reveals') && window.faults.shift();
+            if (!fault) return real(url, options);
+            if (fault === 'lost') throw await real(url, options);
+            return new Response(JSON.stringify({error: 'forbidden', detail: fault}),
+                {status: 403, headers: {'Content-Type': 'application/problem+json'}});
+        };)"_s);
+    person.press(u"Reveal all"_s);
+    person.see(u"First refusal."_s);
+    person.expect(u"dispatchEvent(new Event('beforeunload', {cancelable: true}))"_s);
+    person.press(u"Reveal HOST"_s);
+    person.see(u"db:5432"_s);
+    person.expect(u"all('.values pre').length === 1"_s);
+
+    person.browser.evaluate(u"window.faults = ['lost', 'Second refusal.']"_s);
+    person.press(u"Reveal NAME"_s);
+    person.see(u"Second refusal."_s);
+}
+
 } // namespace
 
 void loadFiles(Visitor &person, WebFixture &fixture, const Visit &visit)
@@ -221,7 +246,9 @@ void copyAndSaveValues(Visitor &person, WebFixture &fixture, const Visit &visit)
             return url.href.endsWith('/reveals') ? new Response((await reply.text()).replace(btoa('binary'), keystore), reply) : reply;
         };)"_s,
                             {QString::fromLatin1(keystoreOf(300).toBase64())});
+    revealDespiteRefusals(person);
     person.press(u"Reveal all"_s);
+    person.expect(u"all('.values pre').length === 9"_s);
     person.see(u"Your values are below."_s);
     person.see(u"Not copied yet. It will be lost if you reload."_s);
     person.expect(u"getComputedStyle(document.documentElement).overscrollBehaviorY === 'none'"_s);
