@@ -9,8 +9,12 @@ using namespace Qt::StringLiterals;
 client::SetDraft Batch::takeFrom(client::SetDraft &all) const
 {
     client::SetDraft set{.type = all.type};
-    for (client::SetMemberDraft &member : std::span(all.members).subspan(first, size))
+    for (client::SetMemberDraft &member : std::span(all.members).subspan(first, size)) {
+        // An empty reason stays empty, so that the server still notices if one is required.
+        if (!member.draft.justification.trimmed().isEmpty())
+            member.draft.justification += reasonSuffix;
         set.members.push_back(std::move(member));
+    }
     return set;
 }
 
@@ -19,8 +23,11 @@ std::vector<Batch> batchesOf(std::size_t count)
     constexpr auto maxSize = static_cast<std::size_t>(api::maxSetSize);
     std::vector<Batch> batches;
     std::size_t first = 0;
-    for (std::size_t left = (count + maxSize - 1) / maxSize; left > 0; --left) {
+    const std::size_t total = (count + maxSize - 1) / maxSize;
+    for (std::size_t left = total; left > 0; --left) {
         batches.push_back({.first = first, .size = (count - first + left - 1) / left});
+        if (total > 1)
+            batches.back().reasonSuffix = u" (set %1 of %2)"_s.arg(batches.size()).arg(total);
         first += batches.back().size;
     }
     return batches;

@@ -13,6 +13,8 @@ struct Batch
 {
     std::size_t first = 0;
     std::size_t size = 0;
+    /// Tells approvers that the set is only a part of the change. Empty if there is only one batch.
+    QString reasonSuffix = {};
 
     template <typename List> [[nodiscard]] List of(const List &all) const
     {
@@ -20,7 +22,8 @@ struct Batch
         return {begin, begin + static_cast<std::ptrdiff_t>(size)};
     }
 
-    /// Moves the batch's members out of `all`, because their values can't be copied.
+    /// Moves the batch's members out of `all`, because their values can't be copied. Appends
+    /// `reasonSuffix`, so that the same reason is checked and submitted.
     [[nodiscard]] client::SetDraft takeFrom(client::SetDraft &all) const;
 };
 

@@ -112,17 +112,6 @@ void withdrawEarlierSets(Session &session, const SubmittedSets &sets)
                        .arg(shortIdOf(set.state.id)));
 }
 
-/// Tells approvers that the set is only a part of the change. An empty reason stays empty, so that
-/// the server still notices if one is required.
-client::SetDraft withSetNumber(client::SetDraft set, std::size_t number, std::size_t count)
-{
-    for (client::SetMemberDraft &member : set.members) {
-        if (count > 1 && !member.draft.justification.trimmed().isEmpty())
-            member.draft.justification += u" (set %1 of %2)"_s.arg(number).arg(count);
-    }
-    return set;
-}
-
 /// Submits the changes, or ends the command. Only returns an error if the server refuses a member
 /// of the first set, so that the caller can still try again.
 client::ApiResult<SubmittedSets> trySubmitChanges(Session &session, const RequestTargets &targets,
@@ -130,13 +119,11 @@ client::ApiResult<SubmittedSets> trySubmitChanges(Session &session, const Reques
 {
     // Ctrl+C during the submission withdraws the sets. After that, it only ends the wait.
     const Interruption interruption;
-    const std::vector<Batch> batches = batchesOf(targets.size());
     SubmittedSets sets;
     try {
-        for (const Batch &batch : batches) {
+        for (const Batch &batch : batchesOf(targets.size())) {
             const RequestTargets own = batch.of(targets);
-            auto made = trySubmitSet(
-                session, own, withSetNumber(batch.takeFrom(all), sets.size() + 1, batches.size()));
+            auto made = trySubmitSet(session, own, batch.takeFrom(all));
             const bool isInterrupted = Interruption::hasCome();
             if (!made && sets.empty() && !isInterrupted && client::refusedMemberOf(made.error()))
                 return client::apiFailure(made);

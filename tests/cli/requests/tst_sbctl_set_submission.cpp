@@ -325,6 +325,18 @@ private Q_SLOTS:
         QCOMPARE(m_site->requestCount(), before);
     }
 
+    void copyChecksTheReasonWithItsSetNumberBeforeAnyRead()
+    {
+        const int before = m_site->requestCount();
+        // This leaves room for the name of either folder, but not for the set's number as well.
+        const QString reason(3965, u'x');
+        VERIFY_MATCH(m_site->run(u"copy /shop/prod/large/ params:/shop/prod/copy/ --all --yes "
+                                 u"--timeout 1s --reason "_s +
+                                 reason),
+                     u"(?s)^1 .*4,?000"_s);
+        QCOMPARE(m_site->requestCount(), before);
+    }
+
     void waitCoversEverySetAndPrintsOneDocument()
     {
         const QString options = u" --reason split --yes --wait"_s;
