@@ -19,6 +19,7 @@ sb_add_library(sb_api
         quorum.cpp
         request_text.cpp
         reveal_selection.cpp
+        rounded_numbers.cpp
         rule_text.cpp
         secret_name.cpp
         secret_size.cpp

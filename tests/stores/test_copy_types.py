@@ -78,6 +78,12 @@ class CopyTypes(unittest.TestCase):
                 self.assertEqual(comparable(destination, self.read(destination, name)),
                                  comparable(destination, held_by(destination, old | held_by(source, VALUES))))
 
+    def test_a_number_that_vault_would_round_is_copied_as_a_string(self):
+        source, vault = self.stores["aws-sm"], self.stores["vault"]
+        source.put(f"{source.shop}ids", {"ID": 1234567890123456789, "IDS": [1, 9007199254740993], "PORT": 587})
+        self.copy(source, "ids", vault, "ids")
+        self.assertEqual(self.read(vault, "ids"), {"ID": "1234567890123456789", "IDS": "[1,9007199254740993]", "PORT": 587})
+
     def test_a_new_parameter_gets_the_type_of_its_source(self):
         store = self.stores["aws-params"]
         for kind in ("String", "StringList", "SecureString"):

@@ -3,8 +3,10 @@
 #include "cli/locks/own_orders.h"
 #include "cli/locks/signed_requests.h"
 #include "cli/requests/view/key_view.h"
+#include "cli/requests/view/request_view.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/request_warnings.h"
+#include "shared/checks/reason_check.h"
 #include "shared/contract/limits.h"
 #include "shared/core/clock.h"
 #include "shared/core/wording.h"
@@ -14,6 +16,21 @@
 namespace sb::cli {
 
 using namespace Qt::StringLiterals;
+
+QString originSuffix(const QString &sourceName)
+{
+    return u" (copy from %1)"_s.arg(sourceName);
+}
+
+QString originSuffix(const QString &sourceName, const QUuid &readId,
+                     const std::vector<client::PatchValue> &values)
+{
+    const QString usual = originSuffix(sourceName);
+    const bool isAllowed = std::ranges::all_of(values, [&](const client::PatchValue &each) {
+        return checks::checkReason(usual, each.value).has_value();
+    });
+    return isAllowed ? usual : originSuffix(u"request "_s + shortIdOf(readId));
+}
 
 void previewSide(Session &session, CopySide &side, api::RequestType type, const QStringList &keys)
 {

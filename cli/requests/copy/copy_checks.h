@@ -87,16 +87,15 @@ struct Copy
         return source.isHidden() || source.preview.requireJustification || destination.isHidden() ||
                destination.preview.requireJustification;
     }
-
-    /// Returns the change's draft with the source's name appended to its reason.
-    [[nodiscard]] client::RequestDraft withOrigin(client::RequestDraft draft) const
-    {
-        draft.justification = QStringLiteral("%1 (copy from %2)")
-                                  .arg(draft.justification, source.target.name)
-                                  .trimmed();
-        return draft;
-    }
 };
+
+/// Returns the suffix for the reason of a copy's change, which tells approvers where the values
+/// come from. The server recognizes it, and hides it from teammates.
+[[nodiscard]] QString originSuffix(const QString &sourceName);
+/// Like the above, but names the read instead if the source's name contains one of the values,
+/// because the server refuses a reason that contains one.
+[[nodiscard]] QString originSuffix(const QString &sourceName, const QUuid &readId,
+                                   const std::vector<client::PatchValue> &values);
 
 /// Fetches the preview for one side. Unlike fetchPreview(), ends the command if the server rejects
 /// the draft or doesn't respond.

@@ -96,15 +96,22 @@ void confirmForm(Session &session, const Invocation &given, Copy &copy)
     confirmWarnings(session, given, lines, Concern::Routine);
 }
 
+client::RequestDraft withSuffix(client::RequestDraft draft, const QString &reasonSuffix)
+{
+    draft.justification = QString(draft.justification + reasonSuffix).trimmed();
+    return draft;
+}
+
 /// Ends the command if the server would refuse the change, whatever its values are.
 void checkCopiedChange(Session &session, const Invocation &given, Copy &copy)
 {
     // If the secret's keys aren't known yet, check with a key name that every store accepts.
     const QStringList keys = copy.foundKeys.isEmpty() ? onlyValueKey : copy.newKeys();
+    const QString origin = originSuffix(copy.source.target.name);
     RequestTarget &target = copy.destination.target;
     for (;;) {
         auto response =
-            session.tryCall(session.requests().checkPatch, copy.withOrigin(target.draft), keys);
+            session.tryCall(session.requests().checkPatch, withSuffix(target.draft, origin), keys);
         if (response || !asksForOtherReason(session, given, response.error(), target.draft))
             return session.orStop(std::move(response));
     }
@@ -230,7 +237,7 @@ void askBeforeReveal(Session &session, const Invocation &given, Copy &copy, cons
     stopAtOutdatedRead(session.orStop(fetchRequest(session, read.requestId())));
 }
 
-int submitCopy(Session &session, const Invocation &given, const Copy &copy,
+int submitCopy(Session &session, const Invocation &given, const Copy &copy, const QUuid &readId,
                std::vector<client::RevealedValue> revealed)
 {
     std::vector<client::PatchValue> values;
@@ -240,13 +247,15 @@ int submitCopy(Session &session, const Invocation &given, const Copy &copy,
                                   nameOfValue(copy.source.target, each.keyName), each.value);
         values.push_back(copiedValue(copy, std::move(each)));
     }
-    confirmWarnings(session, given, mistakes + conversionWarnings(copy, values),
+    confirmWarnings(session, given, mistakes + convertForDestination(copy, values),
                     mistakes.isEmpty() ? Concern::Routine : Concern::LikelyMistake);
+    const QString origin = originSuffix(copy.source.target.name, readId, values);
     const RequestTarget &target = copy.destination.target;
-    return submitEach(
-        session, askingAgainForReason(given), {target}, [&](const client::RequestDraft &draft) {
-            return sendRequest(session, copy.withOrigin(draft), {.values = &values}, target.typed);
-        });
+    return submitEach(session, askingAgainForReason(given), {target},
+                      [&](const client::RequestDraft &draft) {
+                          return sendRequest(session, withSuffix(draft, origin),
+                                             {.values = &values}, target.typed);
+                      });
 }
 
 /// Returns whether the read failed because the source doesn't exist. When a read fails, the agent
@@ -297,7 +306,7 @@ int copyValues(Session &session, const Invocation &given)
     }
     auto revealed = revealReads(reads);
     try {
-        return submitCopy(session, given, copy, std::move(revealed.front()));
+        return submitCopy(session, given, copy, read.requestId(), std::move(revealed.front()));
     } catch (const Stop &) {
         printError(u"The values have already been revealed. To try again, request a new read."_s);
         throw;

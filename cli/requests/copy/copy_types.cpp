@@ -1,6 +1,7 @@
 #include "cli/requests/copy/copy_types.h"
 
 #include "cli/terminal/terminal_text.h"
+#include "shared/api/rounded_numbers.h"
 #include "shared/api/typed_value.h"
 #include "shared/codec/value_hints.h"
 #include "shared/core/quoted_list.h"
@@ -71,6 +72,23 @@ QString textWarning(const Copy &copy, const std::vector<client::PatchValue> &val
         core::quoted(copy.destination.target.name), core::quotedList(keys));
 }
 
+/// Turns the values whose numbers the destination would round into strings, and returns a warning.
+QString keepAllDigits(const Copy &copy, std::vector<client::PatchValue> &values)
+{
+    QStringList keys;
+    for (client::PatchValue &value : values) {
+        if (!api::isString(value.type.value()) &&
+            api::wouldRoundNumber(copy.destination.type(), value.value.view())) {
+            value.type = ValueType::String;
+            keys.append(value.keyName);
+        }
+    }
+    if (keys.isEmpty())
+        return {};
+    return u"%1 would round numbers with this many digits, so %2 will be written as text."_s.arg(
+        core::quoted(copy.destination.target.name), core::quotedList(keys));
+}
+
 } // namespace
 
 client::PatchValue copiedValue(const Copy &copy, client::RevealedValue revealed)
@@ -83,9 +101,9 @@ client::PatchValue copiedValue(const Copy &copy, client::RevealedValue revealed)
             .copiedWrapId = revealed.wrapId};
 }
 
-QStringList conversionWarnings(const Copy &copy, const std::vector<client::PatchValue> &values)
+QStringList convertForDestination(const Copy &copy, std::vector<client::PatchValue> &values)
 {
-    QStringList warnings{textWarning(copy, values)};
+    QStringList warnings{textWarning(copy, values), keepAllDigits(copy, values)};
     if (copy.destination.isInAws() && copy.newKeys() == onlyValueKey)
         warnings.append(binaryWarning(copy, values.front()));
     warnings.removeAll(QString());

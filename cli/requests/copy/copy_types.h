@@ -9,9 +9,10 @@ namespace sb::cli {
 /// no type, and the result would depend on it.
 [[nodiscard]] client::PatchValue copiedValue(const Copy &copy, client::RevealedValue revealed);
 
-/// Returns warnings about the values that the destination can't store the way the source does. Ends
-/// the command if its agent would refuse a value.
-[[nodiscard]] QStringList conversionWarnings(const Copy &copy,
-                                             const std::vector<client::PatchValue> &values);
+/// Returns warnings about the values that the destination can't store the way the source does, and
+/// turns those that it would round into strings. Ends the command if its agent would refuse a
+/// value.
+[[nodiscard]] QStringList convertForDestination(const Copy &copy,
+                                                std::vector<client::PatchValue> &values);
 
 } // namespace sb::cli

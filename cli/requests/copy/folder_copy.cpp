@@ -33,19 +33,34 @@ QStringList keysToCopy(Session &session, const Invocation &given, const Folder &
     return keys.isEmpty() ? allKeysIn(session, source) : keys;
 }
 
+/// Returns the keys in the destination. They keep the user's spelling, unless that would move a
+/// secret into or out of a subfolder, as `DB_USER` would for `db/user`.
+QStringList destinationKeys(const Folder &source, const Folder &destination, QStringList keys)
+{
+    if (!api::factsOf(destination.providerType).hasFolders)
+        return keys;
+    for (QString &key : keys) {
+        if (const QString stored = storedKeyOf(source, key);
+            upperCasePath(stored) != upperCasePath(key))
+            key = stored;
+    }
+    return keys;
+}
+
 class FolderCopy
 {
 public:
     /// Ends the command if the copy can't work, before anyone is asked for approval.
     FolderCopy(Session &session, const Invocation &given, const Folder &source,
                const Folder &destination)
-        : m_session(session), m_given(given), m_fromText(u" (copy from %1)"_s.arg(source.name)),
+        : m_session(session), m_given(given), m_sourceName(source.name),
           m_toText(u" (copy to %1)"_s.arg(destination.name))
     {
         const QStringList keys = keysToCopy(session, given, source);
         m_sources = targetsIn(session, {}, source, keys);
         m_destinations = targetsIn(session, given, destination,
-                                   given.has(copyAs) ? given.options.value(copyAs) : keys);
+                                   given.has(copyAs) ? given.options.value(copyAs)
+                                                     : destinationKeys(source, destination, keys));
         for (std::size_t at = 0; at < m_sources.size(); ++at) {
             if (lock::typedLocationOf(m_sources[at].draft) ==
                 lock::typedLocationOf(m_destinations[at].draft))
@@ -81,7 +96,7 @@ public:
             if (reason().isEmpty() && copyAt(at).needsReason())
                 stop(u"Specify a reason for the approvers with --reason."_s);
         }
-        checkChanges(m_session, m_given, m_destinations, m_fromText);
+        checkChanges(m_session, m_given, m_destinations, originSuffix(m_sourceName));
     }
 
     void awaitValues(std::optional<std::chrono::milliseconds> timeout)
@@ -107,7 +122,7 @@ public:
         }
         confirmWarnings(m_session, m_given, mistakes, Concern::LikelyMistake);
         return submitWholeValues(m_session, askingAgainForReason(m_given), m_destinations, values,
-                                 m_fromText);
+                                 originSuffix(m_sourceName, m_reads.front().requestId(), values));
     }
 
 private:
@@ -157,7 +172,8 @@ private:
             stopAtOutdatedRead(read.current());
         stopAtPastTime(copyAt(0));
         previewSources();
-        checkChanges(m_session, askingAgainForReason(m_given), m_destinations, m_fromText);
+        checkChanges(m_session, askingAgainForReason(m_given), m_destinations,
+                     originSuffix(m_sourceName));
         for (std::size_t at = 0; at < m_reads.size(); ++at) {
             Copy copy = copyAt(at);
             checkDirection(m_given, copy, m_reads[at].current().isProduction());
@@ -176,8 +192,8 @@ private:
 
     Session &m_session;
     const Invocation &m_given;
-    /// Suffixes for the reasons of the changes and of the reads, respectively.
-    QString m_fromText;
+    QString m_sourceName;
+    /// The suffix for the reason of the reads.
     QString m_toText;
     /// These three are parallel lists, with one element per copied secret.
     RequestTargets m_sources;
@@ -187,14 +203,18 @@ private:
 
 } // namespace
 
-int copyFolder(Session &session, const Invocation &given, const Folder &source)
+int copyFolder(Session &session, const Invocation &given, Folder source)
 {
     refuseForFolder(given, {copyRequest, u"--whole-value"_s});
-    const auto destination = findFolder(session, {}, given.argument(u"destination"_s));
+    auto destination = findFolder(session, {}, given.argument(u"destination"_s));
     if (!destination)
         stop(terminalSafe(u"%1 is a folder, so the destination must be one too: a name like "
                           u"/shop/prod/ in Parameter Store, or 'prod-*' in Azure and Google."_s.arg(
                               core::quoted(source.name))));
+    source.prefersExactNames = true;
+    destination->prefersExactNames = true;
+    // Otherwise, copying `api/key` would overwrite an unrelated `API_KEY`.
+    destination->matchesSlashesExactly = true;
     FolderCopy copy(session, given, source, *destination);
     copy.confirm();
     copy.awaitValues(timeoutOf(given));

@@ -7,6 +7,6 @@ namespace sb::cli {
 
 /// Copies whole values from `source` to the folder in the `destination` argument. Returns the exit
 /// code.
-[[nodiscard]] int copyFolder(Session &session, const Invocation &given, const Folder &source);
+[[nodiscard]] int copyFolder(Session &session, const Invocation &given, Folder source);
 
 } // namespace sb::cli

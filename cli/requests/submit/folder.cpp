@@ -120,10 +120,15 @@ bool isLiteralName(Session &session, const Folder &folder, const QStringList &ty
     });
 }
 
+QString comparedForm(const Folder &folder, const QString &key)
+{
+    return folder.matchesSlashesExactly ? upperCasePath(key) : upperCaseForm(key);
+}
+
 /// Returns the known secret that matches `key`, or nullptr. Ends the command if several match.
 const DiscoveredSecret *matchOf(const Folder &folder, const QString &key)
 {
-    const QString form = upperCaseForm(key);
+    const QString form = comparedForm(folder, key);
     // Compare lengths first, because this runs for every pair of up to 500 keys and secrets.
     auto candidates = folder.secrets | std::views::filter([&](const DiscoveredSecret &secret) {
                           return secret.secretRef.size() == folder.typed.path.size() + form.size();
@@ -134,7 +139,7 @@ const DiscoveredSecret *matchOf(const Folder &folder, const QString &key)
         return &*exact;
     const DiscoveredSecret *match = nullptr;
     for (const DiscoveredSecret &secret : candidates) {
-        if (upperCaseForm(folder.keyOf(secret)) != form)
+        if (comparedForm(folder, folder.keyOf(secret)) != form)
             continue;
         if (match)
             stop(terminalSafe(u"%1 matches both %2 and %3. Use the secret's full name instead of "
@@ -279,7 +284,12 @@ void stopAtUnsupportedSubfolders(const Folder &folder, const QStringList &keys)
 
 QString upperCaseForm(QString key)
 {
-    return key.replace(u'-', u'_').replace(u'.', u'_').replace(u'/', u'_').toUpper();
+    return upperCasePath(std::move(key)).replace(u'/', u'_');
+}
+
+QString upperCasePath(QString key)
+{
+    return key.replace(u'-', u'_').replace(u'.', u'_').toUpper();
 }
 
 QString storedKeyOf(const Folder &folder, const QString &key)
@@ -417,7 +427,7 @@ RequestTargets targetsIn(Session &session, const Invocation &given, const Folder
     for (const QString &key : keys) {
         const DiscoveredSecret *known = matchOf(folder, key);
         if (const auto [other, isNew] =
-                keyBySecret.emplace(known ? folder.keyOf(*known) : upperCaseForm(key), key);
+                keyBySecret.emplace(known ? folder.keyOf(*known) : comparedForm(folder, key), key);
             !isNew)
             stop(terminalSafe(
                 key == other->second

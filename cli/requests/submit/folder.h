@@ -22,6 +22,8 @@ struct Folder
     std::vector<api::DiscoveredSecret> secrets = {};
     /// If set, a key that is spelled exactly like a secret means that secret, even if others match.
     bool prefersExactNames = false;
+    /// If set, a key only matches secrets that have their slashes in the same places.
+    bool matchesSlashesExactly = false;
 
     /// Returns the part of the secret's name after the folder's prefix.
     [[nodiscard]] QString keyOf(const api::DiscoveredSecret &secret) const
@@ -33,6 +35,8 @@ struct Folder
 /// Normalizes a key for comparisons and variable names. For example, `db-user` and `db/user` become
 /// `DB_USER`.
 [[nodiscard]] QString upperCaseForm(QString key);
+/// Like upperCaseForm(), but keeps slashes.
+[[nodiscard]] QString upperCasePath(QString key);
 
 /// Returns `key` as the store spells it, or unchanged if it matches no known secret. Ends the
 /// command if it matches several.

@@ -2,13 +2,9 @@
 
 #include "server/requests/unencrypted_type.h"
 #include "server/requests/values/secret_wrap_repository.h"
+#include "shared/api/rounded_numbers.h"
 #include "shared/api/typed_value.h"
 #include "shared/core/wording.h"
-
-#include <algorithm>
-#include <array>
-#include <charconv>
-#include <ranges>
 
 namespace sb::services {
 
@@ -19,48 +15,6 @@ using core::failure;
 using core::Result;
 
 namespace {
-
-/// Returns a number's digits, without its exponent and any leading or trailing zeros.
-auto significantDigitsOf(std::string_view number)
-{
-    number = number.substr(0, number.find_first_of("eE"));
-    number = number.substr(0, number.find_last_not_of("0.") + 1);
-    number.remove_prefix(std::min(number.find_first_not_of("-0."), number.size()));
-    return number | std::views::filter([](char c) { return c != '.'; });
-}
-
-/// Returns whether the number still has the same value when it's parsed as a double and printed.
-bool fitsDouble(std::string_view number)
-{
-    double parsed = 0;
-    if (std::from_chars(number.begin(), number.end(), parsed).ec != std::errc())
-        return false;
-    std::array<char, 32> printed{};
-    const auto result =
-        std::to_chars(printed.begin(), printed.end(), parsed, std::chars_format::scientific);
-    return std::ranges::equal(significantDigitsOf(number),
-                              significantDigitsOf({printed.data(), result.ptr}));
-}
-
-/// `json` must be valid.
-bool allNumbersFitDouble(std::string_view json)
-{
-    bool isInString = false;
-    for (std::size_t at = 0; at < json.size(); ++at) {
-        if (json[at] == '\\') {
-            ++at;
-        } else if (json[at] == '"') {
-            isInString = !isInString;
-        } else if (!isInString && json[at] >= '0' && json[at] <= '9') {
-            const std::string_view number =
-                json.substr(at, json.find_first_not_of("0123456789.eE+-", at) - at);
-            if (!fitsDouble(number))
-                return false;
-            at += number.size() - 1;
-        }
-    }
-    return true;
-}
 
 std::optional<ValueType> typeToWrite(const Submission &submission, const SubmittedValue &value,
                                      bool holdsOnlyText)
@@ -88,8 +42,7 @@ Result<void> checkValueType(const Submission &submission, const SubmittedValue &
                        u"The value for %1 is not JSON of the type %2."_s.arg(
                            core::quoted(value.keyName), core::quoted(api::toName(*value.type))),
                        value.pointer);
-    // Vault stores all digits, but converts numbers to doubles when they're read.
-    if (submission.targetProviderType == "vault"_L1 && !allNumbersFitDouble(value.value.view()))
+    if (api::wouldRoundNumber(submission.targetProviderType, value.value.view()))
         return failure(
             ErrorCode::InvalidValue,
             u"The value for %1 contains a number with so many digits that Vault would "

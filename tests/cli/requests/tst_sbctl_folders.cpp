@@ -62,6 +62,14 @@ private Q_SLOTS:
         parameters.put(u"/shop/staging/api.url"_s, "https://staging");
         parameters.put(u"/shop/staging/LOG_LEVEL"_s, "debug\n");
         parameters.put(u"/shop/staging/sub/DEEP"_s, "deep");
+        parameters.put(u"/billing/staging/SSM_PATH"_s, "/billing/staging");
+        parameters.put(u"/billing/staging/OTHER"_s, "other");
+        for (const QString &key : u"api/key db/user db_user mail_host"_s.split(u' '))
+            parameters.put(u"/slashes/from/"_s + key, key.toUtf8());
+        for (const QString &name :
+             u"to/API_KEY to/db/user to/mail/host typed/API_KEY typed/Api/Key"_s.split(u' '))
+            parameters.put(u"/slashes/"_s + name, "old");
+        writeSecretFile(u"checkout-api"_s, R"({"SERVICE_NAME":"checkout-api"})");
         for (int at = 1; at <= 501; ++at) {
             parameters.put(u"/many/501/P%1"_s.arg(at), "x");
             if (at <= 50)
@@ -470,6 +478,35 @@ private Q_SLOTS:
         VERIFY_MATCH(run(u"copy /shop/staging/ /all/ API_URL --as URL --reason x --wait"_s),
                      u"^0 "_s);
         QCOMPARE(stored(u"/all/URL"_s), "https://staging"_ba);
+    }
+
+    void copyNamesItsReadIfTheSourceNameContainsAValue()
+    {
+        for (const QString &sides : {u"/billing/staging/ params:/billing/dev/ --all"_s,
+                                     u"checkout-api files:checkout-copy"_s}) {
+            const QJsonObject change =
+                m_site->json(u"copy %1 --reason x --wait --yes"_s.arg(sides));
+            QCOMPARE(change[u"status"].toString(), u"executed"_s);
+            const QString read = m_site->sql(
+                u"SELECT left(coalesce(set_id, id)::text, 8) FROM access_requests "
+                u"WHERE justification LIKE '%(copy to %' ORDER BY created_at DESC LIMIT 1"_s);
+            QCOMPARE(change[u"justification"].toString(), u"x (copy from request %1)"_s.arg(read));
+        }
+        QCOMPARE(stored(u"/billing/dev/SSM_PATH"_s), "/billing/staging"_ba);
+    }
+
+    void copyKeepsEachSecretInItsSubfolder()
+    {
+        const QString options = u" --reason x --wait --yes"_s;
+        VERIFY_MATCH(run(u"copy /slashes/from/ /slashes/to/ --all"_s + options), u"^0 "_s);
+        for (const QString &key : u"api/key db/user db_user mail_host"_s.split(u' '))
+            QCOMPARE(stored(u"/slashes/to/"_s + key), key.toUtf8());
+        QCOMPARE(stored(u"/slashes/to/API_KEY"_s), "old"_ba);
+        QCOMPARE(stored(u"/slashes/to/mail/host"_s), "old"_ba);
+
+        VERIFY_MATCH(run(u"copy /slashes/from/ /slashes/typed/ API_KEY"_s + options), u"^0 "_s);
+        QCOMPARE(stored(u"/slashes/typed/Api/Key"_s), "api/key"_ba);
+        QCOMPARE(stored(u"/slashes/typed/API_KEY"_s), "old"_ba);
     }
 
     void runNamesVariablesInUpperCase()
