@@ -354,16 +354,18 @@ private Q_SLOTS:
         QCOMPARE(developer(u"reveal --yes "_s + newestId()).out, "SMALL=a\n"_ba);
     }
 
-    void copyPromptsIfValueTypeMayChange()
+    void copyPromptsIfValueLooksLikeAMistake()
     {
-        QCOMPARE(developer(u"request read file shop/db --reason x"_s).exitCode, 0);
+        store(u"odd/port"_s, {{u"PORT"_s, u"5432\n"_s}});
+        QCOMPARE(developer(u"request read file odd/port --reason x"_s).exitCode, 0);
         const QString id = newestId();
         carryOutNewest();
         Terminal terminal(
             programPath(u"sbctl"_s),
-            QProcess::splitCommand(u"copy shop/db shop/cache PORT --reason x --request "_s + id),
+            QProcess::splitCommand(u"copy odd/port shop/cache PORT --reason x --request "_s + id),
             m_fixture->environmentOf(m_developer));
-        QVERIFY2(terminal.hasNext("looks like") && terminal.hasNext("[y/N]"), terminal.shown());
+        QVERIFY2(terminal.hasNext("ends with a line break") && terminal.hasNext("[y/N]"),
+                 terminal.shown());
         terminal.type("\n");
         QVERIFY2(terminal.has("The values have already been revealed"), terminal.shown());
         QCOMPARE(terminal.exitCode(), 1);

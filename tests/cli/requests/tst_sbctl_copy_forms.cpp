@@ -354,7 +354,7 @@ private Q_SLOTS:
         }
     }
 
-    void numbersKeepTheirDigitsUnlessVaultWouldRoundThem()
+    void numbersKeepTheirDigitsAndBecomeTextIfVaultWouldRoundThem()
     {
         const Content numbers{u"numbers"_s, R"({"A":1.10,"B":[12345678901234567890,1E3]})"};
         m_stores->put(u"file"_s, numbers.name, numbers);
@@ -362,7 +362,10 @@ private Q_SLOTS:
             const Crossing crossing{u"file"_s, numbers, type, {u"new"_s}};
             const QString ending = copy(crossing, u"--wait"_s).ending();
             if (type == u"vault") {
-                VERIFY_MATCH(ending, u"(?s)^[1-9].*“B”.*Vault would round it"_s);
+                VERIFY_MATCH(ending, u"(?s)^0 .*Warning: .*would round .*, so “B” will be"_s);
+                const QJsonObject written = m_stores->read(type, crossing.name());
+                QVERIFY(written[u"A"].isDouble());
+                QCOMPARE(written[u"B"].toString(), u"[12345678901234567890,1E3]"_s);
                 continue;
             }
             VERIFY_MATCH(ending, u"^0 "_s);
