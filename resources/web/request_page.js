@@ -66,7 +66,7 @@ export function requestPage(id) {
   const memberTitle = h('div', {class: 'title member-title'});
   const memberActions = h('div', {class: 'buttons member-buttons'});
   const detailList = h('dl', {class: 'facts'});
-  const values = revealedValues(id, () => drawState());
+  const values = revealedValues(id.toLowerCase(), () => drawState());
   const fault = faultLine();
   const body = h('div', {class: 'request', hidden: true}, progress, fault, notes, values.element, change, thread,
     effect, memberActions, reminders, similarLine, h('details', {class: 'details'}, h('summary', {}, 'Details'), detailList));
@@ -126,11 +126,11 @@ export function requestPage(id) {
     update(tags, ...set ? setTags(set) : [...summaryTags(request), statusTag(request)],
       h('span', {class: 'hint'}, 'Requested ', timeAgo(request.created_at), firstRequestText(request) && ` · ${firstRequestText(request)}`));
     // After the last reveal, the server has no values left and the request is closed, but this page still holds them.
-    const isBelow = values.hasAny() && !isOpen(request);
-    progress.className = `note ${isBelow && !reviewText(request) ? 'accent' : resultTone(request)}`;
+    const isHeld = values.hasAny() && !isOpen(request);
+    progress.className = `note ${isHeld && !reviewText(request) ? 'accent' : resultTone(request)}`;
     setText(effect, request.may_decide && !set ? approvalEffect(request) : '');
     setText(progress, request.may_decide ? '' : (hasVoted && !set && request.status === 'pending' ? 'Approved. ' : '') +
-      (isBelow ? 'Your values are below. Copy or save them before you leave.' : progressText(request)) + reviewText(request));
+      (isHeld ? `Your values are ${set ? 'above' : 'below'}. Copy or save them before you leave.` : progressText(request)) + reviewText(request));
     drawActions();
   }
 
@@ -168,7 +168,7 @@ export function requestPage(id) {
   /** @param {SetMember} member */
   function drawSet(member) {
     update(title, h('span', {}, visible(loaded.sentence)));
-    if (!memberTitle.isConnected) body.prepend(wholeSet.element, memberTitle);
+    if (!memberTitle.isConnected) body.prepend(wholeSet.element, values.element, memberTitle);
     wholeSet.draw(member, loaded);
     update(memberTitle, h('h2', {}, secretLink(member)));
   }
@@ -202,9 +202,10 @@ export function requestPage(id) {
     try {
       /** @type {AccessRequest} */
       const found = await getWithApprovers(id);
-      const hasValues = isOwn(found) && !found.order && found.type === 'read' && (found.status === 'executed' || !values.element.hidden);
+      const hasValues = isOwn(found) && !found.order && found.type === 'read' && (found.status === 'executed' || found.set || !values.element.hidden);
+      const loadingSet = found.set ? loadWholeSet(/** @type {SetMember} */ (found)) : Promise.resolve({sentence: '', concerns: [], members: []});
       const [project, events, whole] = await Promise.all([projectName(found.target_scope.project_id), get(`requests/${id}/timeline`),
-        found.set ? loadWholeSet(/** @type {SetMember} */ (found)) : {sentence: '', concerns: [], members: []}, hasValues && values.load()]);
+        loadingSet, hasValues && values.load(loadingSet.then(({members}) => members))]);
       // Take the set's state from the members, so that it matches the list that we show.
       return {...whole, found: {...found, set: whole.members[0]?.set ?? found.set}, project, events};
     } catch (error) {
@@ -256,7 +257,7 @@ export function requestPage(id) {
     follows: (event) => request ? [request, ...loaded.members].some((each) => mayChangeRequest(event, each) && (each === request || !isStep(event)))
       : event.request_id === id.toLowerCase() || !isStep(event),
     // While timed access is active, leaving loses nothing, because the values can be revealed again.
-    loss: () => request && accessLeft(request) ? '' : values.loss(),
+    loss: () => values.loss(request ? [request, ...loaded.members].filter(accessLeft).map((each) => each.id) : []),
     conceal: values.conceal,
     close() {
       isClosed = true;

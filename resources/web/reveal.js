@@ -1,15 +1,16 @@
-// The values of a read. The server hands out each one only once, when the user clicks Reveal. After that, it only exists in this page's memory, and
-// is only in the DOM while it is shown.
+// The values of a read, or of its whole set. The server hands out each one only once, when the user clicks Reveal. After that, it only exists in
+// this page's memory, and is only in the DOM while it is shown.
 import {get, isProblem, isUnclear, poster} from './api.js';
 import {fromBase64, textOf} from './bytes.js';
 import {copy} from './clipboard.js';
 import {button, h, setText, update} from './dom.js';
 import {envLine} from './env_text.js';
 import {faultLine, runner} from './forms.js';
+import {secretText} from './request_text.js';
 import {reloadData} from './router.js';
 import {maxClockError, secondsUntil} from './time.js';
 import {download} from './value_files.js';
-import {counted, visible} from './words.js';
+import {counted, typesWithValueKey, valueKey, visible} from './words.js';
 
 /**
  * @typedef {object} Held
@@ -34,7 +35,7 @@ import {counted, visible} from './words.js';
  */
 function revealCall(wraps) {
   let wasUnclear = false;
-  return {wraps, post: poster({seeError: (error) => wasUnclear ||= isUnclear(error)}), mayHaveWorked: () => wasUnclear};
+  return {wraps, post: poster({seeError: (error) => wasUnclear = wasUnclear || isUnclear(error)}), mayHaveWorked: () => wasUnclear};
 }
 
 /**
@@ -45,6 +46,24 @@ function heldFrom(base64) {
   const bytes = fromBase64(base64);
   const text = textOf(bytes);
   return {bytes, text: text ?? base64, isBinary: text === undefined};
+}
+
+/**
+ * Returns the `requests` field of a reveal.
+ * @param {Wrap[]} wraps
+ */
+const selectionsOf = (wraps) => [...new Set(wraps.map((wrap) => wrap.request_id))]
+  .map((id) => ({id, keys: wraps.filter((wrap) => wrap.request_id === id).map((wrap) => wrap.key_name ?? '')}));
+
+/**
+ * Returns a value's name in a file. The plain values of a set all have the same key, so each is named after the last part of its secret's path.
+ * @param {Wrap} wrap
+ * @param {AccessRequest} [member] Only for a set.
+ */
+function variableOf({key_name: key = ''}, member) {
+  if (!member || key !== valueKey || !typesWithValueKey.includes(member.location.provider_type)) return key;
+  const leaf = member.location.effective_ref.replace(/.*\//, '');
+  return /^\w+$/.test(leaf) ? leaf : leaf.replace(/[-.]/g, '_').toUpperCase();
 }
 
 /** @param {Held} value */
@@ -61,6 +80,8 @@ function stateText({isCopied, isSaved, isBinary, text}) {
 export function revealedValues(requestId, wiped) {
   /** @type {Wrap[]} */
   let wraps = [];
+  /** @type {Map<string, AccessRequest>} The members of the request's set, keyed by ID. Empty without a set. */
+  let members = new Map();
   /** @type {Map<string, Held>} The revealed values, keyed by wrap ID. */
   const held = new Map();
   /**
@@ -85,7 +106,13 @@ export function revealedValues(requestId, wiped) {
   /** False once the user has switched away, so that a value that arrives late stays hidden. */
   let isWatched = false;
 
-  const nameOf = (/** @type {Wrap} */ wrap) => visible(wrap.key_name ?? 'Value');
+  /** @param {Wrap} wrap */
+  function nameOf(wrap) {
+    const member = members.get(wrap.request_id);
+    return visible(wrap.key_name ?? 'Value') + (member ? ` in ${secretText(member)}` : '');
+  }
+
+  const variable = (/** @type {Wrap} */ wrap) => variableOf(wrap, members.get(wrap.request_id));
   // Ending access makes the values expire at that moment, which is still in the future if our clock is slow.
   const waits = (/** @type {Wrap} */ wrap) => !held.has(wrap.id) && (asked.has(wrap.id) || !wrap.consumed && secondsUntil(wrap.expires_at) > maxClockError);
 
@@ -96,9 +123,8 @@ export function revealedValues(requestId, wiped) {
   async function revealPage(call) {
     const settle = () => call.wraps.forEach((wrap) => asked.delete(wrap.id));
     for (const wrap of call.wraps) asked.set(wrap.id, call);
-    const keys = call.wraps.map((wrap) => wrap.key_name ?? '');
     /** @type {{values: {wrap_id: string, value: string}[]}} */
-    const {values} = await call.post('reveals', {requests: [{id: requestId, keys}]}).catch((error) => {
+    const {values} = await call.post('reveals', {requests: selectionsOf(call.wraps)}).catch((error) => {
       // Keep the call if the server may have handed out the values, because only the same Idempotency-Key can retrieve them.
       if (isProblem(error, 'wrap_consumed', 'wrap_expired') || !call.mayHaveWorked()) settle();
       throw error;
@@ -108,7 +134,7 @@ export function revealedValues(requestId, wiped) {
       held.set(id, {...heldFrom(value), isShown: isWatched});
       received.add(id);
     }
-    for (const wrap of wraps) wrap.consumed ||= received.has(wrap.id);
+    for (const wrap of wraps) wrap.consumed = wrap.consumed || received.has(wrap.id);
     setText(statusLine, call.wraps.length === 1
       ? `Revealed ${nameOf(call.wraps[0])}. You can copy or save it.`
       : `Revealed ${counted(values.length, 'value')}. You can copy or save them.`);
@@ -164,9 +190,12 @@ export function revealedValues(requestId, wiped) {
 
   /** @param {'Copied' | 'Saved'} verb */
   async function takeAsEnv(verb) {
-    const lines = wraps.map((wrap) => {
+    const variables = wraps.map(variable);
+    const lines = wraps.map((wrap, at) => {
       const value = held.get(wrap.id);
-      return {wrap, line: value && !value.isBinary && envLine(wrap.key_name ?? '', value.text)};
+      // Secrets of a set can share a key. Programs would silently use only one of the lines.
+      const isUnique = variables.indexOf(variables[at]) === variables.lastIndexOf(variables[at]);
+      return {wrap, isUnique, line: value && !value.isBinary && isUnique && envLine(variables[at], value.text)};
     });
     const exact = lines.filter(({line}) => line);
     const text = exact.map(({line}) => line).join('');
@@ -174,11 +203,10 @@ export function revealedValues(requestId, wiped) {
     if (text && verb === 'Saved') save('values.env', new TextEncoder().encode(text), exact.map(({wrap}) => wrap.id));
     const result = `${verb} ${exact.length} of ${counted(wraps.length, 'value')}.`;
     if (exact.length === wraps.length) return setText(statusLine, result);
-    const names = (/** @type {boolean} */ isHeld) =>
-      lines.filter(({wrap, line}) => !line && held.has(wrap.id) === isHeld).map(({wrap}) => nameOf(wrap)).join(', ');
-    throw new Error([result, names(true) &&
-      `Programs would misread these in a .env file, so copy or save them individually: ${names(true)}.`,
-      names(false) && `No longer available: ${names(false)}.`].filter(Boolean).join(' '));
+    const skipped = lines.filter(({line}) => !line).map(({wrap, isUnique}) => ({name: nameOf(wrap), why: !held.has(wrap.id) ? 'No longer available'
+      : `${isUnique ? 'Programs would misread these' : 'These would have the same name'} in a .env file, so copy or save them individually`}));
+    throw new Error([result, ...[...new Set(skipped.map(({why}) => why))]
+      .map((why) => `${why}: ${skipped.filter((each) => each.why === why).map(({name}) => name).join(', ')}.`)].join(' '));
   }
 
   /** @param {Wrap} wrap */
@@ -195,7 +223,7 @@ export function revealedValues(requestId, wiped) {
     };
     return h('li', {}, name,
       control(value.isShown ? 'Hide' : 'Show', 'show', () => withValue(wrap, (now) => now.isShown = !now.isShown)),
-      control('Save…', 'save', () => withValue(wrap, (now) => save(wrap.key_name ?? 'value', now.bytes, [wrap.id]))),
+      control('Save…', 'save', () => withValue(wrap, (now) => save(variable(wrap) || 'value', now.bytes, [wrap.id]))),
       control('Copy', 'take', () => withValue(wrap, copyValue), 'primary'),
       value.isShown ? h('pre', {translate: 'no'}, value.text) : h('pre', {'aria-hidden': 'true'}, '••••••••••••'),
       h('span', {class: 'hint'}, stateText(value)));
@@ -219,8 +247,14 @@ export function revealedValues(requestId, wiped) {
 
   return {
     element,
-    async load() {
-      wraps = await get(`requests/${requestId}/wraps`);
+    /** @param {Promise<AccessRequest[]>} loadingMembers The members of the request's set. Empty without a set. */
+    async load(loadingMembers) {
+      /** @type {[Wrap[], AccessRequest[]]} */
+      const [listed, loaded] = await Promise.all([get(`requests/${requestId}/wraps`, {with_set: 'true'}), loadingMembers]);
+      // Keep the members that we already know, because the page may still hold their values.
+      members = new Map([...members, ...loaded.map((each) => /** @type {const} */ ([each.id, each]))]);
+      const gone = wraps.filter(({id}) => (held.has(id) || asked.has(id)) && !listed.some((each) => each.id === id));
+      wraps = [...listed.filter((wrap) => wrap.request_id === requestId || members.has(wrap.request_id)), ...gone];
       draw();
     },
     /** @param {string} text The note to show above the values. */
@@ -229,8 +263,10 @@ export function revealedValues(requestId, wiped) {
       setText(note, text);
     },
     hasAny: () => held.size > 0,
-    loss() {
-      const count = [...held.values()].filter((value) => !value.isCopied && !value.isSaved).length + asked.size;
+    /** @param {string[]} repeatable The IDs of the requests whose values can be revealed again. */
+    loss(repeatable) {
+      const isUntaken = (/** @type {Held | undefined} */ value) => value && !value.isCopied && !value.isSaved;
+      const count = wraps.filter(({id, request_id: owner}) => !repeatable.includes(owner) && (asked.has(id) || isUntaken(held.get(id)))).length;
       return count === 0 ? '' : `You have not copied ${counted(count, 'revealed value')}. ` +
         `You will need a new request to see ${count === 1 ? 'it' : 'them'} again.`;
     },

@@ -327,6 +327,7 @@ interface WholeSet {
 
 interface Wrap {
   id: string;
+  request_id: string;
   key_name?: string;
   consumed: boolean;
   expires_at: string;

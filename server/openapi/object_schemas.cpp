@@ -20,6 +20,7 @@
 #include "shared/api/job.h"
 #include "shared/api/kms.h"
 #include "shared/api/known_value.h"
+#include "shared/api/listed_wrap.h"
 #include "shared/api/name_erasure.h"
 #include "shared/api/overview.h"
 #include "shared/api/placed_draft.h"
@@ -221,7 +222,7 @@ QJsonObject objectSchemas()
         {u"Workflow"_s, responseSchema<api::Workflow>()},
         {u"WorkflowEdit"_s, replacementSchema<api::WrittenWorkflow>()},
         {u"WorkflowInput"_s, creationSchema<api::WrittenWorkflow>()},
-        {u"WrapInfo"_s, responseSchema<api::WrapInfo>()},
+        {u"WrapInfo"_s, responseSchema<api::ListedWrap>()},
         {u"WrittenEnvironment"_s, responseSchema<api::WrittenEnvironment>()},
         {u"WrittenGitopsAppMapping"_s, responseSchema<api::WrittenGitopsAppMapping>()},
         {u"WrittenGrant"_s, responseSchema<api::GrantResponse>()},

@@ -37,6 +37,7 @@ sb_add_library(sb_client
         trust_api.cpp
         user_api.cpp
         user_session_api.cpp
+        wrap_list.cpp
     PUBLIC sb_api sb_codec sb_contract sb_model sb_core sb_crypto Qt6::Network
     PRIVATE OpenSSL::Crypto
     MOC)

@@ -383,7 +383,7 @@ private Q_SLOTS:
         for (const QString &each : {id, other})
             m_fixture->post(each, u"approve"_s, u"carla"_s);
         test::Visitor &person = visit(u"/requests/"_s + id, u"developer"_s);
-        person.press(u"Reveal PASSWORD"_s);
+        person.press(u"Reveal PASSWORD in "_s + refs[0]);
         // A repeat reveal isn't a member of the set.
         person.press(u"Reveal again"_s);
         person.see(u"Show original access request"_s);
@@ -392,6 +392,37 @@ private Q_SLOTS:
             u"This ends access to all 2 secrets in the set, except any that you lack permission for."_s);
         m_fixture->post(other, u"cancel"_s, u"developer"_s);
         m_fixture->post(id, u"end-access"_s, u"developer"_s);
+    }
+
+    void wholeSetOfReadsIsRevealedWithOneApiCall()
+    {
+        const QStringList refs = addSecrets(u"shop/prod/read-"_s, 4);
+        m_fixture->writeSecret(refs[1], R"({"PASSWORD":"second","HOST":"db"})");
+        m_fixture->writeSecret(refs[2], R"({"TOKEN":"third"})");
+        const QStringList ids = m_fixture->submitSet(refs, QJsonArray());
+        for (const QString &id : ids.first(3))
+            m_fixture->post(id, u"approve"_s, u"carla"_s);
+        // Any member's page has the values, even if its own request is still pending.
+        test::Visitor &person = visit(u"/requests/"_s + ids[3], u"developer"_s);
+        person.expect(u"all('.values li').length === 4"_s);
+        person.press(u"Reveal all"_s);
+        for (const QString &row :
+             {u"PASSWORD in %1:old"_s.arg(refs[0]), u"PASSWORD in %1:second"_s.arg(refs[1]),
+              u"TOKEN in %1:third"_s.arg(refs[2])})
+            person.expect(
+                u"all('.values li').some((row) => row.firstChild.innerText + ':' + row.querySelector('pre')?.innerText === '%1')"_s
+                    .arg(row));
+        person.expect(u"posts.join() === 'reveals'"_s);
+        person.checkLayout(u"set-values"_s);
+
+        const QTemporaryDir downloads;
+        person.saveDownloadsIn(downloads.path());
+        person.press(u"Save all as .env…"_s);
+        person.see(u"Saved 2 of 4 values. These would have the same name in a .env file"_s);
+        QFile file(downloads.filePath(u"values.env"_s));
+        QTRY_VERIFY(file.size() > 0);
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        QCOMPARE(file.readAll(), "HOST=db\nTOKEN=third\n"_ba);
     }
 
     void rejectingOrWithdrawingSetTakesOneApiCall()

@@ -208,7 +208,8 @@ std::vector<RequestActions::Offer> RequestActions::mainSteps(const api::AccessRe
              .needs = Needs::Vote},
             {.name = u"reveal"_s,
              .text = revealsAgain ? again : tr("&Reveal values…"),
-             .what = tr("Open the list of values to reveal (Enter in the list)"),
+             .what = m_detail.isSet() ? tr("Open the list of values to reveal for the whole set")
+                                      : tr("Open the list of values to reveal (Enter in the list)"),
              .run = std::bind_front(
                  revealsAgain ? &RequestActions::revealAgain : &RequestActions::reveal, this),
              .isShown = m_detail.sequel().reveals,
@@ -607,7 +608,9 @@ void RequestActions::revealAgain(const api::AccessRequest &request)
 
 void RequestActions::reveal(const api::AccessRequest &request)
 {
-    auto *dialog = new RevealDialog(m_session, request, m_page.window());
+    const bool isOfSet = m_detail.isSet() && !m_detail.members().empty();
+    auto *dialog = new RevealDialog(m_session, isOfSet ? m_detail.members() : std::vector{request},
+                                    m_page.window());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     // Refresh, because the detail pane shows which values are left.
     connect(dialog, &QDialog::finished, &m_detail, &RequestDetail::refresh);

@@ -407,7 +407,9 @@ void RequestDetail::renderOutcome()
     m_sequel.revealsAgain = !isRevealable && !isSet() && isFinished(m_request) &&
                             m_request.mayRevealAgain.value_or(false) &&
                             api::hasRunningAccess(m_request, currentTime());
-    m_sequel.reveals = isRevealable || m_sequel.revealsAgain;
+    m_sequel.reveals =
+        isRevealable || m_sequel.revealsAgain ||
+        (isOwn && isSet() && std::ranges::any_of(m_members, &api::AccessRequest::isReadyToReveal));
     // The events arrive after the request, so assume until then that values are still waiting.
     const bool isWaiting = isRevealable && (values || m_events.empty());
     m_sequel.requestsAgain = isOwn && isFinished(m_request) && !isWaiting &&
@@ -466,8 +468,7 @@ void RequestDetail::renderMembers()
     if (isShown)
         m_setCard->setLines(linesOfMembers(m_members, isSet() ? QUuid() : m_request.id, open),
                             {lineOfHiddenMembers(m_members),
-                             isSet() ? lineOfSetHint(m_members, m_session.user().id) : CardLine(),
-                             problem});
+                             isSet() ? lineOfSetHint(m_members) : CardLine(), problem});
     else
         m_setCard->hide();
     m_setTitle->setVisible(!m_setCard->isHidden() && !isSet());

@@ -6,6 +6,7 @@
 #include "console/style/time_text.h"
 #include "shared/api/access_text.h"
 #include "shared/api/request_warnings.h"
+#include "shared/client/wrap_list.h"
 #include "shared/lock/lock_file.h"
 #include "shared/lock/order_request.h"
 
@@ -20,60 +21,111 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Returns a banner that points out when the secret isn't locked, because the heading alone could
+using Reads = std::vector<api::AccessRequest>;
+
+/// Like orderToReveal(), but checks every read. A set can't contain locked secrets, so it has no
+/// order.
+core::Result<OrderOfValues> orderOfReads(const Reads &reads)
+{
+    if (reads.size() == 1)
+        return orderToReveal(reads.front());
+    for (const api::AccessRequest &read : reads) {
+        const auto order = orderToReveal(read);
+        if (!order)
+            return order;
+        if (*order)
+            return core::failure(
+                core::ErrorCode::InvalidValue,
+                RevealDialog::tr("The server lists a locked secret in this set, which is not "
+                                 "possible. Open each secret to reveal its values."));
+    }
+    return OrderOfValues();
+}
+
+/// Returns a banner that points out when a secret isn't locked, because the heading alone could
 /// make it look like a locked secret.
-Banner *makePlainNotice(const core::Result<OrderOfValues> &order, const api::AccessRequest &request,
+Banner *makePlainNotice(const core::Result<OrderOfValues> &order, const Reads &reads,
                         QWidget *parent)
 {
     auto *banner = new Banner(parent);
-    const QString notice =
-        order && !*order ? plainNotice(lock::shownLocationOf(request)) : QString();
-    if (!notice.isEmpty())
-        banner->showMessage(Tone::Info, notice);
+    if (!order || *order)
+        return banner;
+    QStringList lines;
+    for (const api::AccessRequest &read : reads)
+        lines.append(plainNotice(lock::shownLocationOf(read)));
+    lines.removeAll(QString());
+    lines.removeDuplicates();
+    if (!lines.isEmpty())
+        banner->showMessage(Tone::Info, lines.join(u'\n'));
     return banner;
 }
 
-Banner *makeValueWarnings(const api::AccessRequest &request, QWidget *parent)
+Banner *makeValueWarnings(const Reads &reads, QWidget *parent)
 {
     auto *banner = new Banner(parent);
     banner->setObjectName(u"warnings"_s);
-    // Only show these two warnings, because the request may still carry others from when it was
+    // Only show these two warnings, because a request may still carry others from when it was
     // pending.
     QStringList lines;
-    for (const QStringView code : {u"read_before_change", u"changed_after_read"}) {
-        if (const auto text = api::findWarning(request, code))
-            lines.append(*text);
+    for (const api::AccessRequest &read : reads) {
+        QStringList texts;
+        for (const QStringView code : {u"read_before_change", u"changed_after_read"}) {
+            if (const auto text = api::findWarning(read, code))
+                texts.append(*text);
+        }
+        if (texts.isEmpty())
+            continue;
+        if (reads.size() > 1)
+            texts.prepend(oneLine(read.shownName()) + u':');
+        lines.append(texts.join(u' '));
     }
     if (!lines.isEmpty())
-        banner->showMessage(Tone::Warning, lines.join(u' '));
+        banner->showMessage(Tone::Warning, lines.join(u'\n'));
     return banner;
+}
+
+QString termsOfReads(const Reads &reads)
+{
+    const auto isRepeatable = [](const api::AccessRequest &read) {
+        return !api::createsDatabaseUser(read) && (read.accessSeconds || read.accessRequestId);
+    };
+    const QString terms =
+        std::ranges::all_of(reads, isRepeatable)
+            ? RevealDialog::tr(
+                  "After you close this window, you can use “Reveal again” until your access ends.")
+            : RevealDialog::tr("You can reveal each value once. After you close this window, the "
+                               "values can no longer be shown.");
+    if (api::createsDatabaseUser(reads.front()))
+        return u"%1 %2"_s.arg(oneLine(api::ownDatabaseUserText(reads.front())), terms).trimmed();
+    for (const api::AccessRequest &read : reads) {
+        if (read.accessSeconds && !read.accessEndsAt)
+            return terms + u' ' +
+                   RevealDialog::tr("Timed access starts with your first reveal and lasts %1.")
+                       .arg(api::accessLengthText(*read.accessSeconds));
+    }
+    return terms;
 }
 
 } // namespace
 
 RevealDialog::RevealDialog(Session &session, const api::AccessRequest &request, QWidget *parent)
-    : OnceDialog(session, {}, {}, parent), m_request(request),
-      m_empty(makeLabel(TextRole::Muted, tr("No values."), this)), m_all(new ActionButton(this))
+    : RevealDialog(session, Reads{request}, parent)
+{}
+
+RevealDialog::RevealDialog(Session &session, std::vector<api::AccessRequest> reads, QWidget *parent)
+    : OnceDialog(session, {}, {}, parent), m_reads(std::move(reads)),
+      m_order(orderOfReads(m_reads)), m_empty(makeLabel(TextRole::Muted, tr("No values."), this)),
+      m_all(new ActionButton(this))
 {
     setObjectName(u"revealDialog"_s);
-    QString terms = tr("You can reveal each value once. After you close this window, the values "
-                       "can no longer be shown.");
-    if (!api::createsDatabaseUser(request) && (request.accessSeconds || request.accessRequestId))
-        terms =
-            tr("After you close this window, you can use “Reveal again” until your access ends.");
-    if (api::createsDatabaseUser(request))
-        terms = u"%1 %2"_s.arg(oneLine(api::ownDatabaseUserText(request)), terms).trimmed();
-    else if (request.accessSeconds && !request.accessEndsAt)
-        terms += u' ' + tr("Timed access starts with your first reveal and lasts %1.")
-                            .arg(api::accessLengthText(*request.accessSeconds));
-    showResult(
-        {.subheading = terms, .afterLock = tr("The revealed values can no longer be shown.")});
+    showResult({.subheading = termsOfReads(m_reads),
+                .afterLock = tr("The revealed values can no longer be shown.")});
     const QString secret = m_order && *m_order
                                ? tr("%1 (Locked)").arg(lock::placeText((*m_order)->order.secret))
-                               : request.shownName();
-    column().insertWidget(1, makePlainNotice(m_order, request, this));
-    column().insertWidget(2, makeValueWarnings(request, this));
-    showName(secret);
+                               : m_reads.front().shownName();
+    column().insertWidget(1, makePlainNotice(m_order, m_reads, this));
+    column().insertWidget(2, makeValueWarnings(m_reads, this));
+    showName(isSet() ? tr("this set") : secret);
     const auto revealAll = [this] {
         m_isRevealingAll = true;
         // Focus the dialog, because hiding the button would move the focus to another widget.
@@ -104,7 +156,9 @@ void RevealDialog::showName(const QString &secret)
     const bool fits =
         QFontMetrics(fontOf(TextRole::Heading)).horizontalAdvance(heading) <= scaled(400);
     setHeading(fits ? heading : tr("Values"),
-               m_request.isProduction() ? Chip{tr("Production"), Tone::Production} : Chip());
+               std::ranges::any_of(m_reads, &api::AccessRequest::isProduction)
+                   ? Chip{tr("Production"), Tone::Production}
+                   : Chip());
     // Keep the secret's name out of the window title, which other programs can read.
     setWindowTitle(tr("Reveal values"));
     if (fits)
@@ -145,27 +199,25 @@ void RevealDialog::send()
 {
     if (!m_order)
         return showProblem(m_order.error().message);
-    session().requests().wraps(m_request.id, m_listCall, [this](auto response) {
-        if (response)
-            showValues(response->items);
+    using Wraps = client::Page<api::ListedWrap>;
+    const QUuid id = m_reads.front().id;
+    const auto show = [this, id](const client::ApiResult<Wraps> &list) {
         // Ignore a call that a login cancelled, because the list is reloaded afterwards.
-        else if (response.error().kind != client::ApiError::Kind::Cancelled)
-            showProblem(problemText(response.error()));
-    });
+        if (!list && list.error().kind != client::ApiError::Kind::Cancelled)
+            showProblem(problemText(list.error()));
+        if (!list)
+            return;
+        const bool isFirst = m_values.empty();
+        for (const api::ListedWrap &wrap : list->items)
+            take(wrap, wrap.requestId.value_or(id));
+        showValues(isFirst);
+    };
+    QObject *context = m_listCall.start();
+    client::listWraps(session().broker(), id, isSet(), context, m_listCall.ending<Wraps>(show));
 }
 
-void RevealDialog::showValues(const std::vector<api::WrapInfo> &wraps)
+void RevealDialog::showValues(bool isFirst)
 {
-    const bool isFirst = m_values.empty();
-    for (const api::WrapInfo &wrap : wraps) {
-        const auto known =
-            std::find_if(m_values.begin(), m_values.end(),
-                         [&](const RevealedValue *each) { return each->id() == wrap.id; });
-        if (known == m_values.end())
-            add(wrap);
-        else
-            (*known)->update(wrap);
-    }
     m_empty->setVisible(m_values.empty());
     const auto next = std::find_if(m_values.begin(), m_values.end(),
                                    [](const RevealedValue *each) { return each->isAvailable(); });
@@ -195,9 +247,14 @@ void RevealDialog::revealNext()
 
 void RevealDialog::fetch(const std::vector<RevealedValue *> &rows)
 {
-    api::RevealSelection selection{.requestId = m_request.id, .isSealed = *m_order != nullptr};
+    std::vector<api::RevealSelection> selections;
     for (RevealedValue *row : rows) {
-        selection.keys.append(row->keyName());
+        const QUuid id = m_requestIds.value(row);
+        auto selection = std::ranges::find(selections, id, &api::RevealSelection::requestId);
+        if (selection == selections.end())
+            selection =
+                selections.insert(selection, {.requestId = id, .isSealed = *m_order != nullptr});
+        selection->keys.append(row->keyName());
         row->setLoading(true);
     }
     const auto done = [this, rows](client::ApiResult<client::RevealedPage> page) {
@@ -210,7 +267,7 @@ void RevealDialog::fetch(const std::vector<RevealedValue *> &rows)
         showProblem(problem);
         send();
     };
-    session().broker().reveal({selection}, client::makeIdempotencyKey(), this, done);
+    session().broker().reveal(selections, client::makeIdempotencyKey(), this, done);
 }
 
 QString RevealDialog::openPage(const std::vector<RevealedValue *> &rows, client::RevealedPage page)
@@ -220,7 +277,10 @@ QString RevealDialog::openPage(const std::vector<RevealedValue *> &rows, client:
     QString problem;
     for (client::RevealedValue &revealed : page.values) {
         // BrokerClient::reveal has checked that the page has only the keys of these rows.
-        RevealedValue *row = *std::ranges::find(rows, revealed.keyName, &RevealedValue::keyName);
+        RevealedValue *row = *std::ranges::find_if(rows, [&](const RevealedValue *each) {
+            return m_requestIds.value(each) == revealed.requestId &&
+                   each->keyName() == revealed.keyName;
+        });
         if (auto value = openValue(*m_order, std::move(revealed)))
             row->open(std::move(*value));
         else
@@ -236,13 +296,20 @@ void RevealDialog::forgetKeyIfDone()
     };
     if (m_values.empty() || std::ranges::any_of(m_values, isToCome))
         return;
-    if (const auto forgotten = forgetKeyOfValues(m_request.id, *m_order); !forgotten)
+    if (const auto forgotten = forgetKeyOfValues(m_reads.front().id, *m_order); !forgotten)
         showProblem(forgotten.error().message);
 }
 
-void RevealDialog::add(const api::WrapInfo &wrap)
+void RevealDialog::take(const api::WrapInfo &wrap, const QUuid &requestId)
 {
-    auto *value = new RevealedValue(session(), wrap, this);
+    if (const auto known = std::ranges::find(m_values, wrap.id, &RevealedValue::id);
+        known != m_values.end())
+        return (*known)->update(wrap);
+    const auto read = std::ranges::find(m_reads, requestId, &api::AccessRequest::id);
+    if (read == m_reads.end())
+        return;
+    auto *value = new RevealedValue(session(), wrap, this, isSet() ? read->shownName() : QString());
+    m_requestIds.insert(value, requestId);
     addItem(*value);
     m_values.push_back(value);
     connect(value, &RevealedValue::valueWanted, this, [this, value] {

@@ -1,5 +1,5 @@
-// Shows the values of an executed read request. Each value can be revealed once. Several can be
-// open at the same time, and closing the dialog wipes them.
+// Shows the values of an executed read, or of a set of reads. Each value can be revealed once.
+// Several can be open at the same time, and closing the dialog wipes them.
 #pragma once
 
 #include "console/forms/once_dialog.h"
@@ -8,6 +8,8 @@
 #include "shared/client/call_slot.h"
 
 #include <vector>
+
+#include <QHash>
 
 namespace sb::console {
 
@@ -18,6 +20,8 @@ class RevealDialog final : public OnceDialog
 public:
     /// `session` must outlive the dialog.
     RevealDialog(Session &session, const api::AccessRequest &request, QWidget *parent = nullptr);
+    /// `reads` is either one request, or the members of one set.
+    RevealDialog(Session &session, std::vector<api::AccessRequest> reads, QWidget *parent);
 
     /// Cancels “Show all”. Asks for confirmation if closing would lose a value that the user has
     /// neither copied nor saved.
@@ -31,9 +35,13 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
+    [[nodiscard]] bool isSet() const { return m_reads.size() > 1; }
+
     void showName(const QString &secret);
-    void showValues(const std::vector<api::WrapInfo> &wraps);
-    void add(const api::WrapInfo &wrap);
+    /// Adds or updates the value's row. Ignores values of requests other than `m_reads`.
+    void take(const api::WrapInfo &wrap, const QUuid &requestId);
+    /// Call it after taking a list. `isFirst` moves the focus to the first available value.
+    void showValues(bool isFirst);
     /// Reveals the next page of values if the user chose “Show all”, and otherwise offers that
     /// button.
     void revealNext();
@@ -44,13 +52,15 @@ private:
                                    client::RevealedPage page);
     void forgetKeyIfDone();
 
-    api::AccessRequest m_request;
-    core::Result<OrderOfValues> m_order = orderToReveal(m_request);
+    /// Never empty.
+    std::vector<api::AccessRequest> m_reads;
+    core::Result<OrderOfValues> m_order;
     client::CallSlot m_listCall{this};
     QLabel *m_empty;
     ActionButton *m_all;
     bool m_isRevealingAll = false;
     std::vector<RevealedValue *> m_values;
+    QHash<const RevealedValue *, QUuid> m_requestIds;
 };
 
 } // namespace sb::console

@@ -9,25 +9,31 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QString keyOfWrap(const api::WrapInfo &wrap)
+QString nameOfWrap(const api::WrapInfo &wrap, const QString &secret)
 {
-    return wrap.keyName.isEmpty() ? RevealedValue::tr("Value") : wrap.keyName;
+    const QString key = wrap.keyName.isEmpty() ? RevealedValue::tr("Value") : wrap.keyName.left(80);
+    // The secrets of a set tend to differ at the end of their names.
+    constexpr qsizetype maxSecretLength = 60;
+    const QString place =
+        secret.size() > maxSecretLength ? QString(u'…' + secret.right(maxSecretLength)) : secret;
+    return secret.isEmpty() ? key : RevealedValue::tr("%1 in %2").arg(key, place);
 }
 
-OnceItem itemOfWrap(const api::WrapInfo &wrap)
+OnceItem itemOfWrap(const api::WrapInfo &wrap, const QString &secret)
 {
-    const QString name = oneLine(keyOfWrap(wrap).left(80));
+    const QString name = oneLine(nameOfWrap(wrap, secret));
     return {.name = name, .title = Sentence().add(name, Emphasis::Mono)};
 }
 
 } // namespace
 
-RevealedValue::RevealedValue(Session &session, const api::WrapInfo &wrap, QWidget *parent)
-    : SecretReveal(itemOfWrap(wrap), parent), m_session(session), m_wrap(wrap)
+RevealedValue::RevealedValue(Session &session, const api::WrapInfo &wrap, QWidget *parent,
+                             const QString &secret)
+    : SecretReveal(itemOfWrap(wrap, secret), parent), m_session(session), m_wrap(wrap)
 {
-    setObjectName(u"secret-"_s + keyOfWrap(wrap));
+    setObjectName(u"secret-"_s + nameOfWrap(wrap, secret));
     setFocusProxy(findChild<QPushButton *>(u"copy"_s));
-    findChild<QPushButton *>(u"toggle"_s)->setObjectName(u"reveal-"_s + keyOfWrap(wrap));
+    findChild<QPushButton *>(u"toggle"_s)->setObjectName(u"reveal-"_s + nameOfWrap(wrap, secret));
     // Check the clock periodically, because one long timer wouldn't count the time that the
     // computer spends asleep.
     m_clock.callOnTimeout(this, [this] {

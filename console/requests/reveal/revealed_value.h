@@ -13,8 +13,9 @@ class RevealedValue final : public SecretReveal
     Q_OBJECT
 
 public:
-    /// `session` must outlive the widget.
-    RevealedValue(Session &session, const api::WrapInfo &wrap, QWidget *parent = nullptr);
+    /// `session` must outlive the widget. `secret` is shown next to the key, if it's set.
+    RevealedValue(Session &session, const api::WrapInfo &wrap, QWidget *parent = nullptr,
+                  const QString &secret = {});
 
     [[nodiscard]] const QUuid &id() const { return m_wrap.id; }
 

@@ -117,15 +117,13 @@ CardLine lineOfHiddenMembers(const SetMembers &members)
                                : QString()};
 }
 
-CardLine lineOfSetHint(const SetMembers &members, const QUuid &user)
+CardLine lineOfSetHint(const SetMembers &members)
 {
     QString hint;
     for (const AccessRequest &member : members) {
         if (member.mayCorrect.value_or(false))
             return {.name = tr("Hint"),
                     .text = tr("Open a secret to correct it or comment on it.")};
-        if (member.isReadyToReveal() && member.requesterId == user)
-            return {.name = tr("Hint"), .text = tr("Open a secret to reveal its values.")};
         if (member.isPending() && member.mayComment.value_or(false))
             hint = tr("Open a secret to comment on it.");
         else if (hint.isEmpty() && lacksUndo(member))

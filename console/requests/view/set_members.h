@@ -22,8 +22,8 @@ void fetchSetMembers(Session &session, const QUuid &setId, client::CallSlot &slo
                                                    const std::function<void(const QUuid &)> &open);
 /// Returns a line that counts the members that the user can't see. It is empty if there are none.
 [[nodiscard]] CardLine lineOfHiddenMembers(const SetMembers &members);
-/// Returns a line for the set's page that says where to comment, correct or reveal, or why there
-/// is no undo.
-[[nodiscard]] CardLine lineOfSetHint(const SetMembers &members, const QUuid &user);
+/// Returns a line for the set's page that says where to comment or correct, or why there is no
+/// undo.
+[[nodiscard]] CardLine lineOfSetHint(const SetMembers &members);
 
 } // namespace sb::console

@@ -7,6 +7,7 @@
 #include "server/requests/values/database_user_removal.h"
 #include "server/requests/values/timed_access.h"
 #include "server/requests/values/wrap_reveal.h"
+#include "shared/api/listed_wrap.h"
 #include "shared/api/request_text.h"
 #include "shared/model/permission.h"
 
@@ -25,6 +26,20 @@ void checkUserId(const Request &request)
 QByteArray idempotencyKeyOf(const Request &request)
 {
     return request.header("idempotency-key").value_or(QByteArray());
+}
+
+Response respondWithWraps(const std::vector<domain::SecretWrap> &wraps, bool withRequestIds)
+{
+    std::vector<api::ListedWrap> listed;
+    for (const domain::SecretWrap &wrap : wraps) {
+        const api::WrapInfo info{.id = wrap.id,
+                                 .keyName = wrap.keyName,
+                                 .consumed = wrap.consumedAt.has_value(),
+                                 .expiresAt =
+                                     wrap.wasDeletedEarly() ? *wrap.shreddedAt : wrap.expiresAt};
+        listed.push_back({info, withRequestIds ? std::optional(wrap.requestId) : std::nullopt});
+    }
+    return respondWith(listed);
 }
 
 void writeRevealed(codec::JsonWriter &json, const services::RevealedWrap &revealed)
@@ -71,19 +86,14 @@ Response respondWithValues(const services::RevealedPage &page)
 
 void addRevealRoutes(Routes &routes, const services::WrapReveal &reveal)
 {
-    routes.get(paths::requestWraps, {.query = {names::userId}, .takesUserId = true},
-               [&](const Request &request) {
-                   const QUuid id = idOf(request);
-                   checkUserId(request);
-                   std::vector<api::WrapInfo> wraps;
-                   for (const domain::SecretWrap &wrap : orRefuse(reveal.list(request.call, id)))
-                       wraps.push_back({.id = wrap.id,
-                                        .keyName = wrap.keyName,
-                                        .consumed = wrap.consumedAt.has_value(),
-                                        .expiresAt = wrap.wasDeletedEarly() ? *wrap.shreddedAt
-                                                                            : wrap.expiresAt});
-                   return respondWith(wraps);
-               });
+    routes.get(
+        paths::requestWraps, {.query = {names::userId, api::withSetParameter}, .takesUserId = true},
+        [&](const Request &request) {
+            const QUuid id = idOf(request);
+            checkUserId(request);
+            const bool withSet = orRefuse(flagQuery(request, api::withSetParameter));
+            return respondWithWraps(orRefuse(reveal.list(request.call, id, withSet)), withSet);
+        });
 
     // GET consumes the wrap. HEAD only checks that it could be revealed.
     routes.get(paths::requestWrap, {.query = {names::userId}, .takesUserId = true},

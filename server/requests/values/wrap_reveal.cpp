@@ -7,6 +7,7 @@
 #include "server/requests/request_audit.h"
 #include "server/requests/request_permissions.h"
 #include "server/requests/request_visibility.h"
+#include "server/requests/sets/set_repository.h"
 #include "server/requests/submit/request_values.h"
 #include "server/requests/values/reveal_page_rules.h"
 #include "server/requests/values/secret_wrap_repository.h"
@@ -48,6 +49,23 @@ Result<AccessRequest> visibleRequest(Transaction &tx, const CallContext &call,
                                      const QUuid &requestId)
 {
     return ifVisible(storage::requests::find(tx, requestId), call.actor);
+}
+
+/// Skips members that haven't been executed, because an agent may still be posting their values.
+std::vector<SecretWrap> wrapsOfSet(Transaction &tx, const CallContext &call, const QUuid &setId)
+{
+    QList<QUuid> ids;
+    for (const domain::SetMember &member : storage::sets::get(tx, setId).members) {
+        if (member.status == domain::RequestStatus::Executed)
+            ids.append(member.id);
+    }
+    const Requests members = storage::requests::findMany(tx, {ids.cbegin(), ids.cend()});
+    std::vector<SecretWrap> wraps;
+    for (const QUuid &id : std::as_const(ids)) {
+        if (ifVisible(members.value(id), call.actor))
+            wraps.append_range(storage::wraps::listByRequest(tx, id));
+    }
+    return wraps;
 }
 
 /// Marks attempts to reveal a spent value or another user's value for the audit log, but not
@@ -243,8 +261,8 @@ Result<Audited<RevealedPage>> revealChecked(Transaction &tx, crypto::Kms &kms,
 
 } // namespace
 
-Result<std::vector<SecretWrap>> WrapReveal::list(const CallContext &call,
-                                                 const QUuid &requestId) const
+Result<std::vector<SecretWrap>> WrapReveal::list(const CallContext &call, const QUuid &requestId,
+                                                 bool withSet) const
 {
     return m_unitOfWork.read(call, [&](Transaction &tx) -> Result<std::vector<SecretWrap>> {
         const auto request = visibleRequest(tx, call, requestId);
@@ -257,6 +275,8 @@ Result<std::vector<SecretWrap>> WrapReveal::list(const CallContext &call,
         if (const auto carried = domain::checkActsAsRequester(call.actor); !carried)
             return auditedRefusal(carried.error(), u"wrap.list"_s, requestResource(requestId),
                                   requestId);
+        if (withSet && request->setId && !request->isPatch())
+            return wrapsOfSet(tx, call, *request->setId);
         return storage::wraps::listByRequest(tx, requestId);
     });
 }

@@ -40,9 +40,9 @@ public:
 
     /// Lists the wraps of the caller's own request without ciphertext, oldest first. Returns
     /// NotFound for requests that the caller may not see, and Forbidden for requests of other
-    /// users.
+    /// users. With `withSet`, a member of a set of reads stands for all of its executed members.
     [[nodiscard]] core::Result<std::vector<domain::SecretWrap>>
-    list(const domain::CallContext &call, const QUuid &requestId) const;
+    list(const domain::CallContext &call, const QUuid &requestId, bool withSet = false) const;
 
     /// Decrypts the value, then consumes and shreds the wrap in the same transaction. Only one of
     /// several concurrent calls gets the value.

@@ -360,13 +360,47 @@ private Q_SLOTS:
         InboxPage *inbox = inboxOf(fixture, u"developer"_s);
         QCOMPARE(test::rowsIn(inbox).size(), 1);
         QVERIFY(test::rowsIn(inbox).front().contains(u"ready to reveal"_s));
-        expectText(inbox, u"Open a secret to reveal its values."_s);
-        QVERIFY(!test::offers(inbox, u"reveal"_s));
+        awaitOffer(inbox, u"reveal"_s);
         test::savePicture(inbox, u"set-of-reads"_s);
         for (const QString &id : ids) {
             openMember(fixture, inbox, id);
             awaitOffer(inbox, u"reveal"_s);
         }
+    }
+
+    void wholeSetOfReadsIsRevealedWithTwoCalls()
+    {
+        test::ProxiedFixture fixture;
+        SampleShop shop(fixture.broker);
+        const QStringList refs = shop.addSecrets(u"shop/prod/db-"_s, 4);
+        const QByteArray read = R"({"target_keys":["PASSWORD"]})";
+        const QStringList ids = shop.vault.submitSet(
+            {{refs[0], read}, {refs[1], read}, {refs[2], read}, {refs[3], read}});
+        for (const QString &id : ids.first(3))
+            fixture.broker.approve(id);
+        shop.vault.work();
+        const QByteArray first = R"({"requests":[{"id":")" + ids[0].toUtf8() + R"("}]})";
+        QCOMPARE(fixture.broker.post(u"/api/v1/reveals"_s, u"developer"_s, first).status, 200);
+
+        InboxPage *inbox = inboxOf(fixture, u"developer"_s);
+        press(inbox, u"reveal"_s);
+        auto *dialog = fixture.dialog<console::RevealDialog>();
+        press(dialog, u"revealAll"_s);
+        test::settle(fixture.session());
+        const auto rows = dialog->findChildren<console::RevealedValue *>();
+        QCOMPARE(rows.size(), 3);
+        for (qsizetype at = 0; at < rows.size(); ++at) {
+            QVERIFY(rows[at]->item().name.startsWith(u"PASSWORD in "_s));
+            QVERIFY(rows[at]->item().name.endsWith(refs[at]));
+            QTRY_COMPARE(rows[at]->hasValue(), at > 0);
+        }
+        test::savePicture(dialog, u"reveal-set"_s);
+        QCOMPARE(fixture.proxy.requests("POST /api/v1/reveals").size(), 1U);
+        std::size_t listings = 0;
+        for (const QString &id : ids)
+            listings +=
+                fixture.proxy.requests("GET /api/v1/requests/" + id.toUtf8() + "/wraps").size();
+        QCOMPARE(listings, 1U);
     }
 
     void endedAccessNoLongerOffersUnrevealedValues()

@@ -71,6 +71,12 @@ class TestRevealPages : public QObject
     QString executed(const Values &values, const QByteArray &keys = "[]")
     {
         QString id = m_fixture->submitRead(keys);
+        execute(id, values);
+        return id;
+    }
+
+    void execute(const QString &id, const Values &values)
+    {
         m_fixture->approve(id);
         const QJsonObject job = m_fixture->asAgent(m_agent, "POST", u"/jobs/claim"_s).object();
         for (const auto &[key, value] : values) {
@@ -82,7 +88,6 @@ class TestRevealPages : public QObject
         (void)m_fixture->asAgent(m_agent, "POST",
                                  u"/jobs/%1/complete"_s.arg(job.value("id"_L1).toString()),
                                  R"({"status":"succeeded"})");
-        return id;
     }
 
     Reply reveal(const QJsonArray &selections, const QByteArray &key = "key",
@@ -128,6 +133,42 @@ private Q_SLOTS:
             m_fixture->post(path, u"developer"_s, bodyOf({selection(first, {u"A"_s})}));
         QVERIFY(valuesIn(last) == Values({{u"A"_s, "a"}}));
         QCOMPARE(m_fixture->count("secret_wraps WHERE encrypted_value IS NULL"), 1);
+    }
+
+    void listsTheValuesOfAWholeSet()
+    {
+        QJsonArray members;
+        for (const QString &ref : {u"app/a"_s, u"app/b"_s, u"app/c"_s})
+            members.append(QJsonObject{{u"target_provider_type"_s, u"file"_s},
+                                       {u"target_secret_ref"_s, ref},
+                                       {u"justification"_s, u"because"_s}});
+        const QJsonObject body{{u"type"_s, u"read"_s}, {u"requests"_s, members}};
+        const Reply set = m_fixture->post(u"/api/v1/request-sets"_s, u"developer"_s,
+                                          QJsonDocument(body).toJson());
+        QCOMPARE(set.status, 201);
+        QStringList ids;
+        for (const QJsonArray all = set.json().toArray(); const QJsonValue &each : all)
+            ids.append(each["id"_L1].toString());
+        execute(ids[2], {{u"A"_s, "last"}});
+        execute(ids[0], {{u"A"_s, "first"}});
+        const QString alone = executed({{u"B"_s, "b"}});
+        const auto list = [&](const QString &id, const QString &query) {
+            const QString wraps = u"/api/v1/requests/%1/wraps%2"_s.arg(id, query);
+            QStringList found;
+            for (const QJsonArray all = m_fixture->get(wraps, u"developer"_s).json().toArray();
+                 const QJsonValue &each : all)
+                found.append(each["key_name"_L1].toString() + each["request_id"_L1].toString());
+            return found;
+        };
+        const QString withSet = u"?with_set=true"_s;
+        // A member that is still pending stands for its set too.
+        QCOMPARE(list(ids[1], withSet), QStringList({u'A' + ids[0], u'A' + ids[2]}));
+        QCOMPARE(list(ids[0], {}), QStringList{u"A"_s});
+        QCOMPARE(list(alone, withSet), QStringList{u'B' + alone});
+        QCOMPARE(m_fixture->get(u"/api/v1/requests/%1/wraps%2"_s.arg(ids[0], withSet), u"admin"_s)
+                     .status,
+                 403);
+        QCOMPARE(m_fixture->count(consumed), 0);
     }
 
     void revealsNothingUnlessEverythingCanBeRevealed()
