@@ -241,7 +241,7 @@ def main() -> None:
     with contextlib.ExitStack() as cleanup:
         site = Site(options.programs, cleanup)
         print(f"{os.cpu_count()} cores, {platform.platform()}\n\n"
-              "| job | count | seconds | of which waiting | the client's round trips | the agent's calls | |\n|---|---|---|---|---|---|---|", flush=True)
+              "| job | count | seconds | of which waiting | round trips | the agent's calls | |\n|---|---|---|---|---|---|---|", flush=True)
         results = [measure(site, job, count, options) for job in JOBS if job.name in options.only for count in options.counts or job.counts]
     if not all(results):
         raise SystemExit("\nA job took too many round trips.")

@@ -391,7 +391,7 @@ std::vector<Command> secretCommands()
          .positionals = {secretWord},
          .options =
              withPaging({{u"--type"_s, u"patch|read"_s, u"Show only changes, or only reads"_s},
-                         {u"--key"_s, u"NAME"_s, u"Only entries that affect this key"_s},
+                         {u"--key"_s, u"KEY"_s, u"Only entries that affect this key"_s},
                          {u"--since"_s, u"TIME"_s,
                           u"Only entries since this time, such as 7d or 2026-03-31"_s}}),
          .help =

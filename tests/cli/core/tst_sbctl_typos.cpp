@@ -205,6 +205,7 @@ QStringList otherParameters()
         --store STORE; --text TEXT; --timeout DURATION; --tls-server-name NAME;
         --token-file FILE; --until TIME; --username NAME; --valid DURATION; --value-file PATH;
         --workflow WORKFLOW; --wrap-ttl-approved DURATION; --wrap-ttl-claimed DURATION;
+        secret history --key KEY;
         --wrap-ttl-created DURATION; -f FILE; <agent-key>; <agent>; <application>; <command>;
         <file>; <group>; <job>; <mapping>; <new-name>; <policy>; <project/environment>; <project>;
         <provider>; <request>; <role>; <server>; <session>; <store>; <subject>; <token>; <trust>;

@@ -186,7 +186,7 @@ private Q_SLOTS:
                      enterTwice(*form, "New value", "changeme") &&
                      replyTo(*form, "Use it anyway? [y/N] ", "n") &&
                      enterTwice(*form, "New value", "s3cret") &&
-                     replyTo(*form, "approvers): ", "x") && replyTo(*form, "[Y/n] ", "y"),
+                     replyTo(*form, "may see it): ", "x") && replyTo(*form, "[Y/n] ", "y"),
                  form->shown());
         QTRY_COMPARE(stored(u"/shop/dev/FROM_FORM"_s), "s3cret"_ba);
     }

@@ -259,8 +259,9 @@ private Q_SLOTS:
     void copyOfFiftyNeedsNoCallPerSecret()
     {
         VERIFY_MATCH(m_site->run(u"copy /many/ params:/copies/ --all --reason x"_s), u"^0 "_s);
+        // The set is fetched to start the wait, when it ends, and again right before the reveal.
         const QStringList calls = takeTargets({});
-        QVERIFY2(calls.size() <= 27 && calls.filter(u"set_id="_s).size() <= 2,
+        QVERIFY2(calls.size() <= 27 && calls.filter(u"set_id="_s).size() <= 3,
                  qPrintable(calls.join(u'\n')));
         // The agent says the same about every parameter that it creates.
         const QString result = m_site->run(u"request watch "_s + newestSet());

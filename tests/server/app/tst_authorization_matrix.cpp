@@ -265,7 +265,7 @@ void TestAuthorizationMatrix::agentRoutesRequireAgentsOwnSecret()
         QVERIFY2(statusOf(u"not-an-id"_s, own) == 400, title.constData());
         ++tried;
     }
-    QCOMPARE(tried, 14);
+    QCOMPARE(tried, 16);
 }
 
 /// The most powerful credentials of people do not open the routes of identity providers either.
