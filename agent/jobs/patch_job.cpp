@@ -116,12 +116,25 @@ JobResult withUndoNote(const PatchJob &run, JobResult result)
     return result;
 }
 
-Result<StoredSecret> readForPatch(const JobTools &tools, const Work &work, JobState &state,
-                                  const std::stop_token &stop)
+/// Values with types are copies, which need encryption unless their source had none.
+bool needsEncryption(const ParsedJob &job, const Work &work)
+{
+    const auto hasType = [](const api::WrapOfKey &wrap) { return wrap.type.has_value(); };
+    return !work.target.unencryptedType && job.payload.wraps &&
+           std::ranges::any_of(*job.payload.wraps, hasType);
+}
+
+Result<StoredSecret> readForPatch(const JobTools &tools, const ParsedJob &job, const Work &work,
+                                  JobState &state, const std::stop_token &stop)
 {
     auto before = readTarget(tools, work, state, stop);
     if (!before)
         return explained(u"Could not read the secret."_s, before.error());
+    if (api::isUnencrypted(before->stringType) && needsEncryption(job, work))
+        return failure(ErrorCode::InvalidValue,
+                       u"The copy wasn't written, because this parameter isn't encrypted. Make it "
+                       u"a SecureString in AWS, then copy again. To store the value unencrypted, "
+                       u"use “sbctl change”."_s);
     return before->whyReadOnly.isEmpty() ? std::move(before)
                                          : failure(ErrorCode::InvalidValue, before->whyReadOnly);
 }
@@ -452,7 +465,7 @@ Result<JobResult> patch(const JobTools &tools, const ParsedJob &job, JobState &s
         return failure(work);
     // Read the store before fetching values. If the store is down, the values stay on the server
     // and the request can still be cancelled.
-    auto before = readForPatch(tools, *work, state, stop);
+    auto before = readForPatch(tools, job, *work, state, stop);
     if (!before)
         return failure(before);
     const auto values = valuesFor(tools, job, *work, *before, stop);
@@ -485,7 +498,7 @@ Result<JobResult> patch(const JobTools &tools, const ParsedJob &job, JobState &s
             return stopped();
         if (!isDeleted)
             checked = std::move(*before);
-        before = readForPatch(tools, *work, state, stop);
+        before = readForPatch(tools, job, *work, state, stop);
         if (!before)
             return failure(before);
     }

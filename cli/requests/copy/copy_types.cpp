@@ -27,8 +27,7 @@ void checkTypeIsIrrelevant(const Copy &copy, const client::RevealedValue &reveal
              exit_codes::conflict);
     };
     if (copy.source.type() == api::typeWithUnencryptedValues &&
-        copy.destination.type() == api::typeWithUnencryptedValues &&
-        copy.destination.preview.secretForm.isEmpty())
+        copy.destination.type() == api::typeWithUnencryptedValues)
         refuse(u"The agent didn't report whether %1 is encrypted."_s.arg(from));
     if (!holdsOnlyText(copy.source, copy.sourceForm()) &&
         !holdsOnlyText(copy.destination, copy.destinationForm()) &&
@@ -101,11 +100,22 @@ client::PatchValue copiedValue(const Copy &copy, client::RevealedValue revealed)
             .copiedWrapId = revealed.wrapId};
 }
 
+void omitNeedlessType(const Copy &copy, client::PatchValue &value)
+{
+    if (copy.destination.type() == api::typeWithUnencryptedValues &&
+        copy.source.type() != api::typeWithUnencryptedValues &&
+        (copy.destinationForm() == CopyForm::Whole ||
+         api::apparentTypeOf(value.value) == ValueType::String))
+        value.type.reset();
+}
+
 QStringList convertForDestination(const Copy &copy, std::vector<client::PatchValue> &values)
 {
     QStringList warnings{textWarning(copy, values), keepAllDigits(copy, values)};
     if (copy.destination.isInAws() && copy.newKeys() == onlyValueKey)
         warnings.append(binaryWarning(copy, values.front()));
+    for (client::PatchValue &value : values)
+        omitNeedlessType(copy, value);
     warnings.removeAll(QString());
     for (QString &warning : warnings)
         warning = u"Warning: "_s + terminalSafe(warning);

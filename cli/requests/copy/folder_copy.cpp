@@ -116,6 +116,7 @@ public:
         QStringList mistakes;
         for (std::size_t at = 0; at < revealed.size(); ++at) {
             values.push_back(copiedValue(copyAt(at), std::move(revealed[at].front())));
+            omitNeedlessType(copyAt(at), values[at]);
             checkValueOfMember(m_destinations[at], values[at].value);
             mistakes += valueMistakes(m_destinations[at].draft.targetProviderType,
                                       m_sources[at].name, values[at].value);

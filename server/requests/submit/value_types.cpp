@@ -21,10 +21,13 @@ std::optional<ValueType> typeToWrite(const Submission &submission, const Submitt
 {
     if (!value.type)
         return std::nullopt;
-    if (api::isUnencrypted(*value.type) &&
-        submission.targetProviderType == api::typeWithUnencryptedValues)
+    // Every type matters for a parameter, because it decides whether the value must be encrypted.
+    if (submission.targetProviderType == api::typeWithUnencryptedValues) {
+        if (!api::isUnencrypted(*value.type))
+            return holdsOnlyText ? ValueType::String : *value.type;
         // A parameter with keys holds a JSON object, which isn't a list.
         return holdsOnlyText ? *value.type : ValueType::PlainString;
+    }
     if (holdsOnlyText || api::apparentTypeOf(value.value) == ValueType::String)
         return std::nullopt;
     return api::isString(*value.type) ? ValueType::String : *value.type;

@@ -415,6 +415,41 @@ private Q_SLOTS:
         QCOMPARE(m_stores->read(u"vault"_s, u"list"_s), (QJsonObject{{u"HOSTS"_s, u"a,b"_s}}));
     }
 
+    void copyOfAnEncryptedParameterIsNeverUnencrypted()
+    {
+        AwsParametersServer &store = m_stores->parameterStore();
+        const auto put = [&](const QString &name, const QByteArray &value, const QString &type) {
+            store.put(name, value, {{u"Type"_s, type}});
+        };
+        put(u"/safe/text"_s, "canary", u"SecureString"_s);
+        put(u"/safe/list"_s, "canary", u"SecureString"_s);
+        put(u"/safe/json"_s, R"({"A":"canary","PIN":1234})", u"SecureString"_s);
+        put(u"/open/text"_s, "old", u"String"_s);
+        put(u"/open/list"_s, "a,b", u"StringList"_s);
+        put(u"/open/json"_s, R"({"A":"old"})", u"String"_s);
+        QCOMPARE(admin(u"job discover aws-params --store my-aws-params --wait"_s).exitCode, 0);
+        const auto copied = [&](const QString &words) {
+            const SbctlRun run = admin(u"copy %1 --reason move --yes --wait"_s.arg(words));
+            return QString(run.ending() + QString::fromUtf8(run.out));
+        };
+        const QString between = u"my-aws-params:/safe/%1 my-aws-params:/open/%2"_s;
+        for (const QString &words :
+             {between.arg(u""_s, u" text"_s), between.arg(u""_s, u" text list"_s),
+              between.arg(u"list"_s, u"list"_s), between.arg(u"json"_s, u"json A"_s),
+              between.arg(u"json"_s, u"json PIN"_s),
+              between.arg(u"json"_s, u"text PIN --as value"_s)})
+            VERIFY_MATCH(copied(words), u"(?s)^1 .*SecureString"_s);
+        for (const QString &name : {u"/open/text"_s, u"/open/list"_s, u"/open/json"_s})
+            QCOMPARE(std::ssize(store.versions(name)), 1);
+
+        // Text from another store is written as in an ordinary change.
+        VERIFY_MATCH(copied(u"my-aws-params:/safe/json my-vault:from-safe"_s), u"^0 "_s);
+        VERIFY_MATCH(copied(u"my-vault:from-safe my-aws-params:/open/text PIN --as value"_s),
+                     u"^0 "_s);
+        VERIFY_MATCH(copied(u"my-vault:from-safe my-aws-params:/open/json A"_s), u"^0 "_s);
+        QCOMPARE(store.content(u"/open/text"_s), "1234"_ba);
+    }
+
     void valueWithoutATypeIsOnlyCopiedIfItsTypeIsIrrelevant()
     {
         // This is what the server stores for an agent that doesn't report types.
