@@ -66,9 +66,7 @@ void recordKeyMatch(const ValueChecker &checker, std::span<domain::SecretWrap> w
     // There are no results if the checks are off.
     if (wraps.empty() || wraps.front().checkResult.isEmpty())
         return;
-    // Much longer than a comparison takes. The caller may not know the kept values, and shouldn't
-    // learn from the call's duration whether one is a key or a certificate.
-    const auto paddedEnd = std::chrono::steady_clock::now() + std::chrono::milliseconds(100);
+    const auto paddedEnd = std::chrono::steady_clock::now() + paddedKeyMatchTime;
     std::vector<const core::SecretBytes *> values;
     for (const SubmittedValue &value : kept)
         values.push_back(&value.value);

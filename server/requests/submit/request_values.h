@@ -7,6 +7,7 @@
 #include "server/requests/values/secret_wrap.h"
 #include "shared/api/access_request.h"
 
+#include <chrono>
 #include <span>
 
 namespace sb::services {
@@ -17,6 +18,10 @@ class ValueChecker;
 
 /// The Retry-After value to send when `hasRoomFor` returns false.
 inline constexpr int secondsUntilRoom = 60;
+
+/// Much longer than comparing a key with a certificate takes. The caller may not know the stored
+/// values, and shouldn't learn from the call's duration whether one is a key or a certificate.
+inline constexpr std::chrono::milliseconds paddedKeyMatchTime{100};
 
 /// Encrypts a value for its key and request. Returns Unavailable when the KMS is unavailable.
 [[nodiscard]] core::Result<domain::SecretWrap> sealValue(crypto::WrapSealer &sealer,
@@ -40,7 +45,7 @@ inline constexpr int secondsUntilRoom = 60;
 void recordKeyMatch(const ValueChecker &checker, std::span<domain::SecretWrap> wraps,
                     std::span<const SubmittedValue> kept, const Submission &submission);
 
-/// Marks a wrap whose value is a private key that doesn't match the certificate in another request
+/// Marks a wrap whose private key or certificate doesn't match its counterpart in another request
 /// of its set. The value must have been checked.
 void recordMismatchInSet(const ValueChecker &checker, domain::SecretWrap &wrap,
                          const core::SecretBytes &value);

@@ -343,6 +343,29 @@ private Q_SLOTS:
         QCOMPARE(findingsOfKey(setWith(own, checked)), QStringList());
     }
 
+    void correctionIsComparedWithTheRestOfItsSet()
+    {
+        test::set_broker::SetBroker broker;
+        const test::SampleKey own;
+        const test::SampleKey other;
+        const QStringList refs{u"shop/crt"_s, u"shop/key"_s, u"shop/user"_s};
+        const auto member = [&](int at, const QJsonValue &value) {
+            return changeOf({{u"K"_s, value}}, {{u"target_secret_ref"_s, refs[at]}});
+        };
+        const auto text = [](const QByteArray &pem) { return QString::fromLatin1(pem); };
+        QStringList ids = broker.submitMembers(
+            {member(0, text(own.certificate())), member(1, text(own.pem())), member(2, u"app"_s)});
+        const auto mismatchesAfter = [&](int at, const QJsonValue &value) {
+            ids[at] = broker.submitId(withMember(member(at, value), u"corrects_id"_s, ids[at]));
+            return findingsIn(broker.request(ids[at], approver)).contains(u"K: key_mismatch"_s);
+        };
+        QVERIFY(mismatchesAfter(1, text(other.pem())));
+        QVERIFY(mismatchesAfter(1, kept));
+        QVERIFY(!mismatchesAfter(2, u"shop"_s));
+        QVERIFY(!mismatchesAfter(1, text(own.pem())));
+        QVERIFY(mismatchesAfter(0, text(other.certificate())));
+    }
+
     void valuesOfLockedSecretsAreNotChecked()
     {
         using namespace test::locked_broker;
