@@ -389,7 +389,8 @@ int finishSubmission(Session &session, const Invocation &given, const api::Acces
     } else if (const int code = showSubmitted(session, request, false); code != exit_codes::done) {
         return code;
     }
-    return watchRequest(session, request.id);
+    return watchSubmitted({request.id}, request.setId.has_value(),
+                          [&] { return watchRequest(session, request.id); });
 }
 
 Option waitOption()

@@ -193,6 +193,14 @@ void showSetsToProgram(Session &session, const SubmittedSets &sets, bool waits)
         showFirstMember(session, sets.front());
 }
 
+QList<QUuid> setIdsOf(const SubmittedSets &sets)
+{
+    QList<QUuid> ids;
+    for (const VisibleSet &set : sets)
+        ids.append(set.state.id);
+    return ids;
+}
+
 /// Waits for every set, even after one has failed. Returns the exit code.
 int watchSets(Session &session, const SubmittedSets &sets)
 {
@@ -201,9 +209,7 @@ int watchSets(Session &session, const SubmittedSets &sets)
     const VisibleSet *shown = &sets.front();
     int exitCode = exit_codes::done;
     QStringList unfinished;
-    QList<QUuid> ids;
-    for (const VisibleSet &set : sets)
-        ids.append(set.state.id);
+    const QList<QUuid> ids = setIdsOf(sets);
     forEachEndingSet(session, ids, [&](const QUuid &id) {
         const int own = watchRequest(session, id, JsonResult::Omitted);
         if (own == exit_codes::done)
@@ -231,7 +237,7 @@ int finishSets(Session &session, const Invocation &given, const SubmittedSets &s
     else
         showSetsToPerson(sets, !waits);
     if (waits)
-        return watchSets(session, sets);
+        return watchSubmitted(setIdsOf(sets), true, [&] { return watchSets(session, sets); });
     // A set that needs no approvals starts right away, and any of its members can fail.
     const std::vector<AccessRequest> members = membersOfSets(sets);
     const auto failed = std::ranges::find_if(members, [](const AccessRequest &member) {

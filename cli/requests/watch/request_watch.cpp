@@ -6,6 +6,7 @@
 #include "cli/requests/view/request_view.h"
 #include "cli/requests/view/set_view.h"
 #include "cli/requests/watch/request_waiter.h"
+#include "cli/terminal/interruption.h"
 #include "cli/terminal/terminal_text.h"
 #include "cli/terminal/text_width.h"
 
@@ -95,7 +96,32 @@ QString watchedTitle(const Session &session, const api::AccessRequest &request)
                        : u"Request "_s + requestTitle(request);
 }
 
+QString withdrawalHint(const QList<QUuid> &ids, bool areSets)
+{
+    QStringList names;
+    for (const QUuid &id : ids)
+        names.append(shortIdOf(id));
+    const QString command =
+        u"sbctl request cancel %1%2"_s.arg(names.join(u' '), areSets ? u" --set"_s : QString());
+    if (ids.size() > 1)
+        return u"The unfinished sets are still open. To withdraw them, run: "_s + command;
+    return u"The %1 is still open. To withdraw it, run: %2"_s.arg(areSets ? u"set"_s : u"request"_s,
+                                                                  command);
+}
+
 } // namespace
+
+int watchSubmitted(const QList<QUuid> &ids, bool areSets, const std::function<int()> &watch)
+{
+    const Interruption interruption;
+    try {
+        return watch();
+    } catch (const Stop &) {
+        if (Interruption::hasCome())
+            printError(withdrawalHint(ids, areSets));
+        throw;
+    }
+}
 
 int watchRequest(Session &session, const QUuid &id, JsonResult json)
 {

@@ -14,6 +14,11 @@ enum class JsonResult { Printed, Omitted };
 [[nodiscard]] int watchRequest(Session &session, const QUuid &id,
                                JsonResult json = JsonResult::Printed);
 
+/// Calls `watch` to wait for what the command has just submitted, and returns its exit code. If the
+/// user interrupts the wait, explains how to withdraw the request or the sets.
+[[nodiscard]] int watchSubmitted(const QList<QUuid> &ids, bool areSets,
+                                 const std::function<int()> &watch);
+
 /// Calls `watch` for each set as soon as it has ended, so that one that is still open doesn't hide
 /// the rejection of another. The last set is passed as soon as it's the only one left.
 void forEachEndingSet(const Session &session, const QList<QUuid> &setIds,

@@ -209,6 +209,26 @@ private Q_SLOTS:
         }
     }
 
+    void interruptedWaitSaysHowToWithdraw()
+    {
+        QProcess process;
+        process.setProcessEnvironment(m_fixture->environmentOf(u"developer"_s));
+        process.start(programPath(u"sbctl"_s),
+                      QProcess::splitCommand(
+                          u"request patch file db --generate NEW --justification test --wait"_s));
+        // The state is printed on a line of its own once the wait has started.
+        while (!process.peek(4096).contains("\npending\n"))
+            QVERIFY2(process.waitForReadyRead(deadlineMs), process.peek(4096).constData());
+        ::kill(static_cast<pid_t>(process.processId()), SIGINT);
+        const SbctlRun ended = endOf(process);
+        QCOMPARE(ended.exitCode, -SIGINT);
+        QCOMPARE(newestStatus(), u"pending"_s);
+        const QString command = QString::fromUtf8(ended.error)
+                                    .section(u"is still open. To withdraw it, run: sbctl "_s, 1);
+        QCOMPARE(m_fixture->runLine(u"developer"_s, command.trimmed()).exitCode, 0);
+        QCOMPARE(newestStatus(), u"cancelled"_s);
+    }
+
     void timeoutWithdrawsOnlyItsOwnRequest()
     {
         const QString rest = u" --key USER --timeout 1s -- echo"_s;
