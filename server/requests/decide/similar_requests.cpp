@@ -38,9 +38,10 @@ std::pair<QString, QString> kindOf(const api::AccessRequest &request)
 QString whyNotSimilar(const api::AccessRequest &first, const api::AccessRequest &request)
 {
     if (first.setId || request.setId) {
-        return first.setId == request.setId
-                   ? QString()
-                   : u"Requests in a set can only be reviewed with the rest of that set."_s;
+        return first.setId == request.setId ? QString()
+                                            : u"A request in a set can only be combined with the "
+                                              u"rest of that set. In sbctl, add "
+                                              u"--set to handle each set in turn."_s;
     }
     if (request.isSigned())
         return u"Requests for locked secrets must be reviewed individually."_s;
