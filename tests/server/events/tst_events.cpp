@@ -284,6 +284,8 @@ void TestEvents::laterEventsWaitForEarlierOpenTransaction()
     std::optional<storage::Transaction> slow(std::in_place, fixture.db.database.connection());
     const auto row = aRow(u"test.slow"_s);
     storage::audit_events::insert(*slow, {&row, 1});
+    // The insert only travels with the next statement.
+    slow->execute(u"SELECT 1"_s);
     // This event is written later but committed first. Listeners continue after the last event that
     // they received. They would miss the other event if this one came first.
     (void)fixture.mintAgent();

@@ -41,8 +41,11 @@ void TestResponseHeaders::onlyNonSensitiveResponsesAreCacheable()
         const QByteArray mayBeKept = route.path == "/api/v1/permissions"    ? "private, max-age=300"
                                      : route.path == "/api/v1/openapi.json" ? "no-cache"
                                                                             : "no-store";
-        const QByteArray query =
-            route.path == "/api/v1/secret-names" ? "?secret_name=eu:kv//a" : "";
+        const QByteArray query = route.path == "/api/v1/secret-names" ? "?secret_name=eu:kv//a"
+                                 : route.path == "/api/v1/changes"    ? "?id_prefix=12345678"
+                                 : route.path == "/api/v1/request-states"
+                                     ? "?set_ids=3f2504e0-4f89-41d3-9a0c-0305e82c3301"
+                                     : "";
         const Reply reply = fixture.get(QString::fromLatin1(route.path + query), u"admin"_s);
         QVERIFY2(reply.status == 200, route.path.constData());
         QCOMPARE(reply.header("cache-control"), mayBeKept);

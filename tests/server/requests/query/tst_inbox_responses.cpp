@@ -313,7 +313,10 @@ private Q_SLOTS:
         QCOMPARE(idsOf(u"may_use_emergency=true"_s, u"admin"_s), QStringList());
         QCOMPARE(statusOfChange(), 200);
         QVERIFY(threadOf(change, m_olli).last().endsWith(u"” wrote 1 value."_s));
-        m_fixture->grant(m_fixture->idOf(m_olli), m_developer, "{}");
+        // With secret.list too, he would be a teammate, who may undo any finished change.
+        m_fixture->sql(
+            R"(INSERT INTO roles (name, permissions) VALUES ('blind', '["secret.request"]'))");
+        m_fixture->grant(m_fixture->idOf(m_olli), u"blind"_s, "{}");
         QVERIFY(!m_fixture->request(change, m_olli).value(u"may_undo").toBool());
         QCOMPARE(step(change, u"undo"_s, m_olli, {{u"justification"_s, u"x"_s}}).status, 404);
 
