@@ -8,6 +8,25 @@ namespace sb::storage {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+HistoryItem historyItemFrom(const Row &row)
+{
+    return {.id = row.uuid("id"_L1),
+            .at = row.time("at"_L1),
+            .outsideKind = row.text("outside_kind"_L1),
+            .acknowledgedBy = row.text("acknowledged_by"_L1),
+            .acknowledgedAt = row.optionalTime("acknowledged_at"_L1),
+            .values = {.revealed = row.textList("revealed"_L1),
+                       .firstRevealAt = row.optionalTime("first_reveal_at"_L1),
+                       .waiting = row.textList("waiting"_L1),
+                       .waitingUntil = row.optionalTime("waiting_until"_L1),
+                       .deleted = row.textList("deleted"_L1)},
+            .sharesReason = row.flag("shares_reason"_L1)};
+}
+
+} // namespace
+
 domain::Page<HistoryItem> listSecretHistory(Transaction &tx, const RequestViewer &viewer,
                                             bool isOnTeam, const HistoryFilter &filter,
                                             const domain::PageRequest &page)
@@ -87,17 +106,7 @@ domain::Page<HistoryItem> listSecretHistory(Transaction &tx, const RequestViewer
             found.next = {found.items.back().at, found.items.back().id};
             break;
         }
-        found.items.push_back({.id = row.uuid("id"_L1),
-                               .at = row.time("at"_L1),
-                               .outsideKind = row.text("outside_kind"_L1),
-                               .acknowledgedBy = row.text("acknowledged_by"_L1),
-                               .acknowledgedAt = row.optionalTime("acknowledged_at"_L1),
-                               .values = {.revealed = row.textList("revealed"_L1),
-                                          .firstRevealAt = row.optionalTime("first_reveal_at"_L1),
-                                          .waiting = row.textList("waiting"_L1),
-                                          .waitingUntil = row.optionalTime("waiting_until"_L1),
-                                          .deleted = row.textList("deleted"_L1)},
-                               .sharesReason = row.flag("shares_reason"_L1)});
+        found.items.push_back(historyItemFrom(row));
     }
     return found;
 }

@@ -212,9 +212,10 @@ std::vector<domain::SecretWrap> wraps::lockPage(Transaction &tx, const QUuid &re
         ORDER BY w.id
         FOR UPDATE)"_s;
 
+    const auto rows = tx.query(lockWraps, {requestId, offset, maxBytes});
     std::vector<domain::SecretWrap> wraps;
-    for (const auto rows = tx.query(lockWraps, {requestId, offset, maxBytes});
-         const Row &row : rows)
+    wraps.reserve(rows.size());
+    for (const Row &row : rows)
         wraps.push_back(wrapFrom(row));
     return wraps;
 }
