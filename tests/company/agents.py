@@ -92,9 +92,10 @@ class Line(ThreadingHTTPServer):
             fields["abilities"] = [word for word in fields["abilities"] if word not in self.hidden_abilities]
             body = json.dumps(fields).encode()
         if action == "claim":
-            self.claim = fields
+            # Steps claim one job at a time, to control the order.
+            self.claim = {name: value for name, value in fields.items() if name not in ("max_jobs", "max_patches", "running_patches")}
             try:
-                return 200, json.dumps(self.jobs.get(timeout=CLAIM_SECONDS)).encode()
+                return 200, json.dumps({"jobs": [self.jobs.get(timeout=CLAIM_SECONDS)]}).encode()
             except queue.Empty:
                 return 204, b""
         with self.passing:

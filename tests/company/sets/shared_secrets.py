@@ -57,7 +57,10 @@ class SharedRace(Contest):
 
     def judge_end(self, older, newer):
         requests = {request["id"]: request for request in self.requests()}
-        queue = [requests[job["request_id"]] for job in self.gate.rows("SELECT request_id FROM sync_jobs ORDER BY created_at")
+        # Only two sets wait for each other's approval. Otherwise, the job that was created first can be committed and written second.
+        order = "j.created_at" if self.has_two_sets else "r.finished_at"
+        queue = [requests[job["request_id"]]
+                 for job in self.gate.rows(f"SELECT request_id FROM sync_jobs j JOIN access_requests r ON r.id = j.request_id ORDER BY {order}")
                  if job["request_id"] in requests]
         writers = {request["ref"]: request for request in queue if request["status"] == "executed"}
         for ref in self.refs:
