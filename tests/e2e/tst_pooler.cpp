@@ -163,8 +163,10 @@ private Q_SLOTS:
             // Fills the pool with two sessions.
             const storage::Database one({.url = pooler.url()});
             const storage::Database other({.url = pooler.url()});
-            const storage::Transaction first(one.connection());
-            const storage::Transaction second(other.connection());
+            storage::Transaction first(one.connection());
+            storage::Transaction second(other.connection());
+            first.execute(u"SELECT 1"_s);
+            second.execute(u"SELECT 2"_s);
         }
         for (const QString &command : {u"doctor"_s, u"check-config"_s, u"serve"_s}) {
             const test::Ended ended = test::runServer(
@@ -180,15 +182,28 @@ private Q_SLOTS:
         }
     }
 
-    /// The second run meets the prepared statements of the first.
-    void migrateErrorSuggestsSessionPoolMode()
+    /// The second run gets the session of the first, with its prepared statements.
+    void statementsOfAnEarlierClientDoNotCollide()
     {
         const Pooler pooler("pool_mode = transaction\n" + settingToShareStatements());
         const test::Settings settings{{u"DATABASE_URL"_s, pooler.url()}};
         QCOMPARE(test::runServer({u"migrate"_s}, settings).exitCode, 0);
-        const test::Ended second = test::runServer({u"migrate"_s}, settings);
-        QVERIFY2(second.error.contains("pool_mode = session"), second.error.constData());
-        QCOMPARE(second.exitCode, 1);
+        QCOMPARE(test::runServer({u"migrate"_s}, settings).exitCode, 0);
+    }
+
+    void missingStatementSuggestsSessionPoolMode()
+    {
+        const Pooler pooler("pool_mode = transaction\nserver_reset_query_always = 1\n" +
+                            settingToShareStatements());
+        const storage::Database database({.url = pooler.url()});
+        QString error;
+        try {
+            for (int round = 0; round < 2; ++round)
+                storage::Transaction(database.connection()).execute(u"SELECT 1"_s);
+        } catch (const storage::StorageError &failed) {
+            error = failed.text();
+        }
+        QVERIFY2(error.contains("pool_mode = session"_L1), qPrintable(error));
     }
 };
 
