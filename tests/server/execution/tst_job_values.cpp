@@ -372,6 +372,19 @@ private Q_SLOTS:
         QCOMPARE(fixture.count("secret_wraps WHERE consumed_at IS NOT NULL"), 0);
     }
 
+    void fetchedValueIsNotSentAgainOnceItHasExpired()
+    {
+        BrokerFixture fixture;
+        KeyedAgent agent(fixture);
+        (void)approvedPatch(fixture, keyNames(1));
+        agent.claim();
+        QCOMPARE(agent.call("GET", u"values"_s).status, 200);
+        fixture.sql("UPDATE secret_wraps SET expires_at = now()");
+        const QString consumed = u"410 wrap_consumed"_s;
+        QCOMPARE(outcomeOf(agent.call("POST", u"write"_s, writeWithValues)), consumed);
+        QCOMPARE(outcomeOf(agent.call("GET", u"values"_s)), consumed);
+    }
+
     void largeValuesComeInPages()
     {
         BrokerFixture fixture;

@@ -282,8 +282,9 @@ private Q_SLOTS:
                 !bare.contains(u'@'));
         for (const QString &who : {u"far"_s, u"blind"_s, u"onlooker"_s})
             QCOMPARE(undoBy(who, id).status, 404);
-        for (const QString &other : {change, pending})
-            QCOMPARE(undoBy(pia, other).status, 404);
+        QCOMPARE(undoBy(pia, pending).status, 404);
+        // As a teammate, she sees the finished change, but its secret is gone.
+        QCOMPARE(undoBy(pia, change).status, 409);
 
         const Reply restore = undoBy(pia, id);
         QCOMPARE(restore.object()[u"status"], u"pending"_s);

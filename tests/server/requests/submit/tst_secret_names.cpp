@@ -166,6 +166,7 @@ private Q_SLOTS:
             const QJsonObject body{{u"secret_names"_s, QJsonArray::fromStringList(names)}};
             return fixture.post(u"/api/v1/secret-names"_s, who, QJsonDocument(body).toJson());
         };
+        QCOMPARE(ask({u"us:shop/db"_s, u"file:team//db"_s}).status, 404);
         const QStringList names{u"us:shop/db"_s, u"eu:new"_s, u"eu:shop/db"_s};
         for (const QString &who : {u"admin"_s, u"bo"_s}) {
             QJsonArray singly;

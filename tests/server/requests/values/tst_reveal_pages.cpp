@@ -197,6 +197,12 @@ private Q_SLOTS:
         refuses({{u"id"_s, other}, {u"keys"_s, QJsonArray()}}, 400, u"/requests/1/keys"_s);
         QCOMPARE(reveal({}).status, 400);
         QCOMPARE(reveal({selection(good)}, "key", u"admin"_s).status, 403);
+        const QByteArray ofRequester =
+            " WHERE user_id = '" + m_fixture->idOf(u"developer"_s).toLatin1() + '\'';
+        m_fixture->sql(R"(UPDATE user_roles SET scope = '{"secret_ref_prefix": "elsewhere/"}')" +
+                       ofRequester);
+        refuses(selection(other, {u"LEFT"_s}), 403, u"missing_permission"_s);
+        m_fixture->sql("UPDATE user_roles SET scope = '{}'" + ofRequester);
 
         m_fixture->sql("UPDATE access_requests SET fresh_login_seconds = 60 WHERE id = '" +
                        other.toLatin1() +
