@@ -198,7 +198,7 @@ private Q_SLOTS:
         QCOMPARE(reveal({}).status, 400);
         QCOMPARE(reveal({selection(good)}, "key", u"admin"_s).status, 403);
         const QByteArray ofRequester =
-            " WHERE user_id = '" + m_fixture->idOf(u"developer"_s).toLatin1() + '\'';
+            " WHERE user_id = '" + m_fixture->idOf(u"developer"_s).toByteArray() + '\'';
         m_fixture->sql(R"(UPDATE user_roles SET scope = '{"secret_ref_prefix": "elsewhere/"}')" +
                        ofRequester);
         refuses(selection(other, {u"LEFT"_s}), 403, u"missing_permission"_s);
