@@ -52,7 +52,7 @@ NamedObject asPlanned(Session &session, const ConfigState &state, const ConfigSt
 }
 
 /// The steps from index `first` up to `end`, which are saved together.
-struct PlanPart
+struct StepBatch
 {
     std::size_t first = 0;
     std::size_t end = 0;
@@ -61,10 +61,10 @@ struct PlanPart
 
 /// Collects the calls of up to `size` steps. Ends the command if someone has changed one of their
 /// objects since the plan was made.
-PlanPart batchOf(Session &session, const ConfigState &state, const std::vector<ConfigStep> &steps,
-                 const ApplyRules &rules, std::size_t first, std::size_t size)
+StepBatch batchOf(Session &session, const ConfigState &state, const std::vector<ConfigStep> &steps,
+                  const ApplyRules &rules, std::size_t first, std::size_t size)
 {
-    PlanPart batch{.first = first, .end = first, .script = StepScript(state)};
+    StepBatch batch{.first = first, .end = first, .script = StepScript(state)};
     // Only an object's first step checks the ETag. Its later steps run in the same transaction and
     // see that step's result.
     std::set<std::pair<StepObject, QString>> touched;
@@ -93,7 +93,7 @@ bool wasTooSlow(const client::ApiError &error)
 /// Returns no value if the batch was too slow and may be split. Retrying it would only block other
 /// users' edits for longer.
 client::ApiResult<std::optional<QJsonValue>>
-sendBatch(const Session &session, const PlanPart &batch, const ApplyRules &rules)
+sendBatch(const Session &session, const StepBatch &batch, const ApplyRules &rules)
 {
     using Saved = std::optional<QJsonValue>;
     const QByteArray body = batch.script.body({{u"fail_if_weaker"_s, rules.failIfWeaker}});
@@ -114,7 +114,7 @@ sendBatch(const Session &session, const PlanPart &batch, const ApplyRules &rules
 }
 
 /// Prints why the batch wasn't saved, or may not have been. Returns the exit code.
-int reportBatchError(const Session &session, client::ApiError error, const PlanPart &batch,
+int reportBatchError(const Session &session, client::ApiError error, const StepBatch &batch,
                      const std::vector<ConfigStep> &steps)
 {
     const std::vector<core::ErrorDetail> details = std::exchange(error.error.details, {});
@@ -165,7 +165,7 @@ std::size_t countSteps(const ApplyRules &rules, std::size_t first, std::size_t e
 
 /// Reports the saved steps, and remembers the IDs of new objects for the later batches.
 void finishBatch(ConfigState &state, const std::vector<ConfigStep> &steps, const ApplyRules &rules,
-                 const PlanPart &batch, const QJsonValue &response)
+                 const StepBatch &batch, const QJsonValue &response)
 {
     for (std::size_t at = batch.first; at < batch.end; ++at) {
         const ConfigStep &step = steps[at];
@@ -197,7 +197,7 @@ void saveBatches(Session &session, ConfigState &state, const std::vector<ConfigS
     constexpr std::chrono::seconds quick(2);
     std::size_t size = rules.batchSize.value_or(steps.size());
     for (std::size_t first = 0; progress.saved < progress.total;) {
-        const PlanPart batch = batchOf(session, state, steps, rules, first, size);
+        const StepBatch batch = batchOf(session, state, steps, rules, first, size);
         const std::size_t count = countSteps(rules, first, batch.end);
         const QDeadlineTimer quickEnd(quick);
         const auto response = sendBatch(session, batch, rules);

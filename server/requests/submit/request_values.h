@@ -35,6 +35,7 @@ inline constexpr std::chrono::milliseconds paddedKeyMatchTime{100};
 
 /// If `submission.refusesProblems` is set, returns PreconditionFailed for values that look like
 /// mistakes. Kept values aren't checked, because the caller may not know them.
+/// `isMismatchedInSet` means that the value is a key that doesn't match its set's certificate.
 [[nodiscard]] core::Result<void> refuseProblemValues(const ValueChecker &checker,
                                                      const Submission &submission,
                                                      bool isMismatchedInSet = false);
