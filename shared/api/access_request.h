@@ -210,6 +210,9 @@ struct AccessRequest
     QJsonObject generatedValues = {};
     /// The subset of `targetKeys` that the patch removes.
     QStringList removedKeys = {};
+    /// The subset of `targetKeys` that was plain when the patch was submitted. The request never
+    /// shows the values of its other keys. Only used within the server.
+    QStringList plainKeys = {};
     /// Maps each key that was submitted with a type to the name of its ValueType. It isn't shown to
     /// anyone, because a type such as `null` gives the value away.
     QJsonObject valueTypes = {};
@@ -466,6 +469,7 @@ struct AccessRequest
             field("target_keys", &R::targetKeys).readable(),
             field("generated_values", &R::generatedValues).readableIfSet(),
             field("removed_keys", &R::removedKeys).readableIfSet(),
+            field("plain_keys", &R::plainKeys),
             field("value_types", &R::valueTypes),
             field("deletes_secret", &R::deletesSecret).readableIfSet(),
             field("restores_secret", &R::restoresSecret).readableIfSet(),

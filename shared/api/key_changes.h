@@ -1,8 +1,8 @@
-// What a request does to the keys of its secret. Names only, never values.
+// What a request does to the keys of its secret. It has no values except plain ones.
 #pragma once
 
 #include "shared/api/enum_names.h"
-#include "shared/api/value_kinds.h"
+#include "shared/api/plain_value.h"
 
 namespace sb::api {
 
@@ -35,6 +35,16 @@ struct KeyChange
     bool isSuspicious = false;
     /// Plain text, such as `one letter from “DB_PASSWORD”`.
     QString note = {};
+    /// The remaining members are set only for a plain key of an open change, and are never stored.
+    /// `before` is unset if the key is new, or its current value is hidden or unknown.
+    std::optional<PlainValue> before = {};
+    /// Unset if the key is removed, or its new value is hidden.
+    std::optional<PlainValue> after = {};
+    /// What to show instead of the state, such as `3000 → 5000`. Never shorten it in a
+    /// confirmation.
+    QString valueText = {};
+    /// True if the key keeps its value. The summary names such keys, so they need no row.
+    bool isUnchanged = false;
 
     bool operator==(const KeyChange &) const = default;
 
@@ -45,7 +55,11 @@ struct KeyChange
                          field("last_set_at", &KeyChange::lastSetAt).readableIfSet(),
                          field("similar_key", &KeyChange::similarKey).readableIfSet(),
                          field("is_suspicious", &KeyChange::isSuspicious).readable(),
-                         field("note", &KeyChange::note).readableIfSet()};
+                         field("note", &KeyChange::note).readableIfSet(),
+                         field("before", &KeyChange::before).readableIfSet(),
+                         field("after", &KeyChange::after).readableIfSet(),
+                         field("value_text", &KeyChange::valueText).readableIfSet(),
+                         field("is_unchanged", &KeyChange::isUnchanged).readableIfSet()};
     }
 };
 

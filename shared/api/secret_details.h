@@ -1,4 +1,4 @@
-// All that the server knows about one secret. Names and times, never values.
+// All that the server knows about one secret. It has no values except plain ones.
 #pragma once
 
 #include "shared/api/access_request.h"
@@ -45,13 +45,20 @@ struct SecretKey
     QString name = {};
     /// When a request last set the key.
     std::optional<core::Timestamp> lastSetAt = {};
+    /// Set only in responses to GET, if the key is plain and the caller may see its value.
+    std::optional<PlainValue> value = {};
+    /// The value, formatted for display. For a listed key without a `value`, it says why there is
+    /// none. Empty for any other key.
+    QString valueText = {};
 
     bool operator==(const SecretKey &) const = default;
 
     static constexpr auto fields()
     {
         return FieldList{field("name", &SecretKey::name).readable(),
-                         field("last_set_at", &SecretKey::lastSetAt).readableIfSet()};
+                         field("last_set_at", &SecretKey::lastSetAt).readableIfSet(),
+                         field("value", &SecretKey::value).readableIfSet(),
+                         field("value_text", &SecretKey::valueText).readableIfSet()};
     }
 };
 
@@ -309,6 +316,10 @@ struct RequestPreview
     QStringList outdatedKeys = {};
     /// Explains `outdatedKeys`, if there are any. Contains a time placeholder.
     QString outdatedText = {};
+    /// The draft's keys that are plain. For a draft without keys, those among `secretKeys`.
+    QStringList plainKeys = {};
+    /// Says who can see the values of `plainKeys`, if there are any.
+    QString plainText = {};
     /// Like a request's warnings, but limited to those about the secret and its keys.
     QStringList warnings = {};
     QStringList warningTexts = {};
@@ -335,6 +346,8 @@ struct RequestPreview
                          field("key_changes", &P::keyChanges).readable(),
                          field("outdated_keys", &P::outdatedKeys).readableIfSet(),
                          field("outdated_text", &P::outdatedText).readableIfSet(),
+                         field("plain_keys", &P::plainKeys).readableIfSet(),
+                         field("plain_text", &P::plainText).readableIfSet(),
                          field("warnings", &P::warnings).readable(),
                          field("warning_texts", &P::warningTexts).readable(),
                          field("warning_levels", &P::warningLevels).readableIfSet(),

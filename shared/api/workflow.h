@@ -1,6 +1,7 @@
 // Workflows: who must approve a request, and the time limits for each step.
 #pragma once
 
+#include "shared/api/plain_value.h"
 #include "shared/api/policy.h"
 #include "shared/api/quorum.h"
 
@@ -55,6 +56,9 @@ struct Workflow
     std::int64_t freshLoginSeconds = 0;
     /// The longest timed access that a read may ask for. If 0, an approval allows only one reveal.
     std::int64_t maxAccessSeconds = 0;
+    /// The keys whose values are shown without an approval, in every secret whose reads follow this
+    /// workflow.
+    QStringList plainKeys = {};
     QStringList notificationChannels = {};
     bool isDefault = false;
     bool enabled = true;
@@ -147,6 +151,11 @@ struct Workflow
                 .creatable()
                 .optionalToChange()
                 .between(0, maxAccessSecondsLimit),
+            field("plain_keys", &Workflow::plainKeys)
+                .readable()
+                .creatable()
+                .optionalToChange()
+                .ofLength(0, maxPlainKeys),
             field("notification_channels", &Workflow::notificationChannels)
                 .readable()
                 .creatable()
