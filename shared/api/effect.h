@@ -131,6 +131,9 @@ struct Effect
     /// The last entry of `lines`, if a stricter rule doesn't apply to existing open requests or
     /// running timed accesses.
     QString keptRules = {};
+    /// The entries of `lines` that say which keys become plain or hidden, in which folders, and who
+    /// will see them. Clients must not shorten or collapse them.
+    QStringList plainLines = {};
     /// Checks of the policies, targets and grants that the change wrote, with mistakes first.
     std::vector<PathCheck> paths = {};
     /// One entry for each active policy that the change wrote, or whose workflow it wrote.
@@ -163,6 +166,7 @@ struct Effect
                          field("losses", &Effect::losses).readableIfSet(),
                          field("lines", &Effect::lines).readable(),
                          field("kept_rules", &Effect::keptRules).readableIfSet(),
+                         field("plain_lines", &Effect::plainLines).readableIfSet(),
                          field("paths", &Effect::paths).readable(),
                          field("decisions", &Effect::decisions).readableIfSet(),
                          field("is_partial", &Effect::isPartial).readable(),

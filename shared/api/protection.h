@@ -4,6 +4,7 @@
 
 #include "shared/api/effect.h"
 #include "shared/api/enum_names.h"
+#include "shared/api/plain_value.h"
 #include "shared/api/quorum.h"
 
 namespace sb::api {
@@ -24,6 +25,8 @@ struct ProtectionInput
     int approvals = 1;
     /// If true, sets the environment's type to `prod`. If false, leaves the type unchanged.
     bool production = false;
+    /// Added to the plain keys of the folder's own workflow. Keys that are already listed stay.
+    QStringList plainKeys = {};
     /// These two override objections, see ObjectionCode.
     bool weaken = false;
     bool anyway = false;
@@ -41,6 +44,7 @@ struct ProtectionInput
             field("approver_groups", &P::approverGroups).creatable().ofLength(0, maxNamedApprovers),
             field("approvals", &P::approvals).creatable().between(1, maxApprovers),
             field("production", &P::production).creatable(),
+            field("plain_keys", &P::plainKeys).creatable().ofLength(0, maxPlainKeys),
             field("weaken", &P::weaken).creatable(),
             field("anyway", &P::anyway).creatable(),
             field("dry_run", &P::dryRun).creatable()};
