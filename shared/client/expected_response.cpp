@@ -58,6 +58,7 @@ const std::vector<ExpectedBody> &expectedBodies()
         {"POST", Ok, u"is_locked", {requestsPreview}},
         {"POST", Ok, u"members", {requestSetsCheck}},
         {"POST", Ok, u"secret_name", {secretNames}},
+        {"POST", Ok, u"since", {comparisons}},
         {"POST", Ok, u"token", {decisionsPreview}},
         {"POST", Ok, u"id", {decisions}},
         {"POST", Ok, u"considered", {policiesSimulate}},

@@ -57,6 +57,22 @@ ApiCall storeDiscoveryCall(const api::Store &store, const KeyText &key)
     return discoveryCall(store.providerType, store.name, {}, key);
 }
 
+ApiCall comparisonStartCall(const api::ComparisonInput &sides)
+{
+    return {.method = "POST",
+            .path = contract::pathOf(routes::comparisons),
+            .body = api::creationBody(sides)};
+}
+
+ApiCall comparisonCall(const api::ComparisonInput &sides, core::Timestamp since,
+                       std::chrono::seconds wait)
+{
+    const Query query{
+        {names::left, sides.left}, {names::right, sides.right}, {names::since, textOf(since)}};
+    return {.path = contract::pathOf(routes::comparisons) + queryText(query),
+            .headers = {{"Prefer"_ba, "wait="_ba + QByteArray::number(wait.count())}}};
+}
+
 } // namespace
 
 InventoryApi::InventoryApi(const BrokerClient &broker)
@@ -113,7 +129,8 @@ InventoryApi::InventoryApi(const BrokerClient &broker)
                                      .body = api::changeBody(api::SecretAcknowledgement{
                                          .changedOutsideAt = noticedAt})};
                   }),
-      summary(broker, callAt(routes::secretsSummary)), stores(broker, PagesAt{routes::stores}),
+      summary(broker, callAt(routes::secretsSummary)), startComparison(broker, comparisonStartCall),
+      comparison(broker, comparisonCall), stores(broker, PagesAt{routes::stores}),
       setAutoDiscover(broker,
                       [](const QUuid &id, bool isOn) {
                           return change(contract::pathOf(routes::storeDiscovery, id),

@@ -1,12 +1,15 @@
 // Typed client for stores, their secrets, and jobs.
 #pragma once
 
+#include "shared/api/comparison.h"
 #include "shared/api/discovered_secret.h"
 #include "shared/api/job.h"
 #include "shared/api/resolved_secret.h"
 #include "shared/api/secret_details.h"
 #include "shared/api/store.h"
 #include "shared/client/typed_response.h"
+
+#include <chrono>
 
 namespace sb::client {
 
@@ -79,6 +82,13 @@ public:
     /// Acknowledges the outside change that was detected at the given time.
     const Method<void, QUuid, core::Timestamp> acknowledge;
     const Method<api::SecretsSummary> summary;
+
+    /// Asks agents for the current keys and plain values of both sides.
+    const Method<api::StartedComparison, api::ComparisonInput> startComparison;
+    /// Takes the `since` that startComparison returned. While agents are reading, the server holds
+    /// the call for up to the given time, which must not exceed 20 seconds.
+    const Method<api::Comparison, api::ComparisonInput, core::Timestamp, std::chrono::seconds>
+        comparison;
 
     const Method<Page<api::Store>, PageRequest> stores;
     const Method<void, QUuid, bool> setAutoDiscover;
