@@ -4,6 +4,7 @@
 #include "server/requests/sets/set_rules.h"
 #include "server/requests/submit/request_preview.h"
 #include "server/requests/submit/request_values.h"
+#include "server/requests/submit/submission_checks.h"
 #include "shared/checks/pem_blocks.h"
 #include "shared/core/clock.h"
 
