@@ -89,9 +89,9 @@ ArchiveSql sqlOfRequests()
               OR x.target_version <> '' OR x.target_version_created_at IS NOT NULL THEN ARRAY[]::text[]
             ELSE ARRAY['deletes_secret', 'restores_secret', 'has_weaker_rule', 'target_version', 'target_version_created_at']
             END - CASE WHEN x.set_id IS NULL THEN ARRAY['set_id', 'set_size', 'is_released'] ELSE ARRAY[]::text[] END
-            - ARRAY['kept_since', 'newer_values_shown_until', 'overtaken_by', 'shares_reason']) || jsonb_strip_nulls(jsonb_build_object(
+            - ARRAY['kept_since', 'newer_values_shown_until', 'overtaken_by', 'shares_reason', 'plain_keys']) || jsonb_strip_nulls(jsonb_build_object(
         'kept_since', x.kept_since, 'newer_values_shown_until', x.newer_values_shown_until, 'overtaken_by', x.overtaken_by,
-        'shares_reason', nullif(x.shares_reason, false))) || jsonb_build_object(
+        'shares_reason', nullif(x.shares_reason, false), 'plain_keys', nullif(x.plain_keys, '[]'))) || jsonb_build_object(
         'approvals', ARRAY(SELECT to_jsonb(a) FROM approvals a WHERE a.request_id = x.id ORDER BY a.created_at, a.id),
         'comments', ARRAY(SELECT to_jsonb(c) FROM request_comments c WHERE c.request_id = x.id ORDER BY c.created_at, c.id),
         'access', (SELECT to_jsonb(a) FROM request_accesses a WHERE a.request_id = x.id),

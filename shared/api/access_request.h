@@ -151,13 +151,16 @@ struct UndoPreview
     QStringList warnings = {};
     /// The value to submit with the undo once the requester has accepted the warnings.
     std::optional<bool> overwriteNewer = {};
+    /// The text of the warning `exposes_hidden_value`, if the undo has that warning.
+    QString exposureText = {};
 
     bool operator==(const UndoPreview &) const = default;
 
     static constexpr auto fields()
     {
         return FieldList{field("warnings", &UndoPreview::warnings).readable(),
-                         field("overwrite_newer", &UndoPreview::overwriteNewer).readableIfSet()};
+                         field("overwrite_newer", &UndoPreview::overwriteNewer).readableIfSet(),
+                         field("exposure_text", &UndoPreview::exposureText).readableIfSet()};
     }
 };
 
@@ -210,8 +213,9 @@ struct AccessRequest
     QJsonObject generatedValues = {};
     /// The subset of `targetKeys` that the patch removes.
     QStringList removedKeys = {};
-    /// The subset of `targetKeys` that was plain when the patch was submitted. The request never
-    /// shows the values of its other keys. Only used within the server.
+    /// The keys of a patch that were plain when it was submitted, except those that get a value
+    /// from a time when they were hidden. The request never shows the values of its other keys.
+    /// Only used within the server.
     QStringList plainKeys = {};
     /// Maps each key that was submitted with a type to the name of its ValueType. It isn't shown to
     /// anyone, because a type such as `null` gives the value away.

@@ -8,17 +8,18 @@ namespace sb::api {
 
 /// `Present` is used for reads. `Absent` means that a key to read or remove doesn't exist, or that
 /// the secret is a single value and can't have that key. `Restored` means that an undo resets the
-/// key to its earlier value.
-enum class KeyState { Replaced, New, Removed, Present, Absent, Restored };
+/// key to its earlier value. `Set` means `Replaced` or `New`, for a caller who can't be told which.
+enum class KeyState { Replaced, New, Removed, Present, Absent, Restored, Set };
 
-constexpr EnumNames<KeyState, 6> enumNames(KeyState)
+constexpr EnumNames<KeyState, 7> enumNames(KeyState)
 {
     return {{{KeyState::Replaced, u"replaced"},
              {KeyState::New, u"new"},
              {KeyState::Removed, u"removed"},
              {KeyState::Present, u"present"},
              {KeyState::Absent, u"absent"},
-             {KeyState::Restored, u"restored"}}};
+             {KeyState::Restored, u"restored"},
+             {KeyState::Set, u"set"}}};
 }
 
 struct KeyChange
@@ -35,7 +36,7 @@ struct KeyChange
     bool isSuspicious = false;
     /// Plain text, such as `one letter from “DB_PASSWORD”`.
     QString note = {};
-    /// The remaining members are set only for a plain key of an open change, and are never stored.
+    /// The remaining members are set only for a plain key of a pending change, and never stored.
     /// `before` is unset if the key is new, or its current value is hidden or unknown.
     std::optional<PlainValue> before = {};
     /// Unset if the key is removed, or its new value is hidden.
