@@ -2,7 +2,11 @@
 
 #include "server/platform/channels/notification_channel.h"
 #include "server/platform/common/name_rules.h"
+#include "server/platform/common/visible_text.h"
 #include "server/policies/ticket_rules.h"
+#include "shared/core/wording.h"
+
+#include <algorithm>
 
 using namespace Qt::StringLiterals;
 
@@ -15,6 +19,8 @@ namespace {
 
 constexpr qsizetype maxWorkflowDescription = 4000;
 constexpr qsizetype maxTicketRuleText = 200;
+/// The same limit as for the keys of a request.
+constexpr qsizetype maxPlainKeyCharacters = 253;
 /// Any shorter, and people wouldn't have time to finish the action that they logged in to confirm.
 constexpr std::int64_t minFreshLoginSeconds = 60;
 /// Any shorter, and the reminder would arrive together with the first notification.
@@ -72,6 +78,41 @@ std::vector<core::ErrorDetail> validateTicketRule(const Workflow &workflow)
     return faults;
 }
 
+/// Returns what's wrong with the name, as a phrase that can follow it, or an empty string.
+QString validatePlainKeyName(const QString &name)
+{
+    if (!isVisible(name))
+        return u"must not be blank"_s;
+    if (characterCount(name) > maxPlainKeyCharacters)
+        return u"must be at most %1 characters"_s.arg(maxPlainKeyCharacters);
+    if (containsControlCharacter(name))
+        return u"must not contain control characters"_s;
+    if (name.contains(u'*') || name.contains(u'?'))
+        return u"must not contain wildcards. List each key by its exact name"_s;
+    // Forms split a list at these characters, which would turn one name into two others.
+    if (std::ranges::any_of(name,
+                            [](QChar each) { return each.isSpace() || u",;="_s.contains(each); }))
+        return u"must be a single name, without spaces, commas, semicolons or equals signs"_s;
+    if (name.compare("value"_L1, Qt::CaseInsensitive) == 0)
+        return u"is not allowed, because every single-value secret has that key. List the last "
+               u"part of the secret's name instead, such as LOG_LEVEL for log-level"_s;
+    return validateVisible(name);
+}
+
+std::vector<core::ErrorDetail> validatePlainKeyList(const QStringList &names)
+{
+    const QString pointer = u"/plain_keys"_s;
+    if (names.size() > api::maxPlainKeys)
+        return {{pointer, u"A workflow can have at most %1 plain keys."_s.arg(api::maxPlainKeys)}};
+    for (const QString &name : names) {
+        const QString fault =
+            names.count(name) > 1 ? u"is listed twice"_s : validatePlainKeyName(name);
+        if (!fault.isEmpty())
+            return {{pointer, u"The plain key %1 %2."_s.arg(core::quoted(name), fault)}};
+    }
+    return {};
+}
+
 } // namespace
 
 core::Result<Workflow> checkWorkflow(const Workflow &workflow, const QString &keptName)
@@ -123,6 +164,8 @@ core::Result<Workflow> checkWorkflow(const Workflow &workflow, const QString &ke
                                                workflow.remindAfterSeconds <= api::maxTtlSeconds),
           u"must be 0, or between %1 and %2 seconds (100 years)"_s.arg(minRemindSeconds)
               .arg(api::maxTtlSeconds));
+    error.details.append_range(validatePlainKeyList(workflow.plainKeys));
+    checked.plainKeys.sort();
     if (workflow.emergencyRoleId == QUuid())
         checked.emergencyRoleId.reset();
     take(notificationChannelsFrom(workflow.notificationChannels, u"/notification_channels"_s),
