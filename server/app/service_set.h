@@ -49,6 +49,7 @@
 #include "server/identity/trusts/trust_login.h"
 #include "server/identity/users/user_admin.h"
 #include "server/identity/users/user_details_admin.h"
+#include "server/inventory/plain_settings.h"
 #include "server/inventory/secret_inventory.h"
 #include "server/inventory/secret_pages.h"
 #include "server/inventory/store_admin.h"
@@ -207,6 +208,7 @@ struct ServiceSet
     services::StoreAdmin storeAdmin{unitOfWork, config.sweeps.discover,
                                     services::recheckMergedRequests};
     services::SecretInventory secretInventory{unitOfWork};
+    services::PlainSettings plainSettings{fingerprints};
     services::SecretPages secretPages{unitOfWork};
 
     services::ValueChecker valueChecker =

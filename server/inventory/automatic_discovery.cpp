@@ -13,6 +13,7 @@
 #include "shared/core/uuid_text.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace sb::services {
 
@@ -74,35 +75,78 @@ std::optional<QString> unlessEmpty(const QString &text)
 /// Like discovery_jobs::findInspection(), but returns nullopt for a locked secret, which the agent
 /// only reads for a signed order.
 std::optional<storage::Inspection> findAllowedInspection(Transaction &tx, const QUuid &secretId,
-                                                         std::chrono::milliseconds recent)
+                                                         std::chrono::milliseconds recent,
+                                                         bool lacksValues = false)
 {
-    auto found = storage::discovery_jobs::findInspection(tx, secretId, recent);
+    auto found = storage::discovery_jobs::findInspection(tx, secretId, recent, lacksValues);
     if (found && found->mayBeLocked &&
         domain::lockingAgentOf(storage::locks::listAt(tx, found->storeId, found->location)))
         return std::nullopt;
     return found;
 }
 
-std::optional<AuditEvent> queueInspection(Transaction &tx, const QUuid &secretId,
-                                          const storage::Inspection &inspection,
-                                          std::chrono::milliseconds recent)
+storage::discovery_jobs::NewInspection jobFor(const storage::Inspection &inspection)
 {
     const api::Location &location = inspection.location;
     api::Job job = discoveryOf(inspection.storeId, location, inspection.agentId, std::nullopt,
                                inspection.knownVersion);
-    job.secretId = secretId;
-    const QString abilities =
-        api::withAbilityForName(u"inspect"_s, location.providerType, location.effectiveRef);
+    job.secretId = inspection.secretId;
+    return {.job = job,
+            .target = secretResource(inspection.secretId),
+            .requiredAbility = api::withAbilityForName(u"inspect"_s, location.providerType,
+                                                       location.effectiveRef)};
+}
+
+AuditEvent inspectionEvent(const storage::Inspection &inspection, const api::Job &job)
+{
+    return {.action = u"secret.inspect"_s,
+            .resource = secretResource(inspection.secretId),
+            .metadata = {{u"provider_type"_s, inspection.location.providerType},
+                         {u"secret_ref"_s, inspection.location.effectiveRef},
+                         {u"job_id"_s, core::toText(job.id)}},
+            .correlationId = job.correlationId};
+}
+
+std::optional<AuditEvent> queueInspection(Transaction &tx, const storage::Inspection &inspection,
+                                          std::chrono::milliseconds recent)
+{
+    const auto [job, target, ability] = jobFor(inspection);
     if (!storage::jobs::insertScheduled(
-            tx, job,
-            {.target = secretResource(secretId), .recent = recent, .requiredAbility = abilities}))
+            tx, job, {.target = target, .recent = recent, .requiredAbility = ability}))
         return std::nullopt;
-    return AuditEvent{.action = u"secret.inspect"_s,
-                      .resource = secretResource(secretId),
-                      .metadata = {{u"provider_type"_s, location.providerType},
-                                   {u"secret_ref"_s, location.effectiveRef},
-                                   {u"job_id"_s, core::toText(job.id)}},
-                      .correlationId = job.correlationId};
+    return inspectionEvent(inspection, job);
+}
+
+std::vector<storage::Inspection> withoutLocked(Transaction &tx,
+                                               std::vector<storage::Inspection> inspections)
+{
+    if (std::ranges::none_of(inspections, &storage::Inspection::mayBeLocked))
+        return inspections;
+    std::vector<domain::ScopeTarget> places;
+    for (const storage::Inspection &inspection : inspections)
+        places.push_back({.location = inspection.location, .storeId = inspection.storeId});
+    const auto allLocks = storage::locks::listAtEach(tx, places);
+    std::vector<storage::Inspection> unlocked;
+    for (const auto &[inspection, locks] : std::views::zip(inspections, allLocks)) {
+        if (!domain::lockingAgentOf(locks))
+            unlocked.push_back(inspection);
+    }
+    return unlocked;
+}
+
+/// Returns the seconds to wait if the caller has no lookup left.
+std::optional<int> takeLookup(Transaction &tx, const domain::Caller &caller)
+{
+    return storage::call_rates::take(tx, u"inspect:"_s + core::toText(caller.id),
+                                     perCallerAndMinute);
+}
+
+core::Failure tooManyLookups(int seconds)
+{
+    return core::failure(
+        core::Error{.code = core::ErrorCode::RateLimited,
+                    .message = u"You have looked up too many secrets. Try again in a minute."_s,
+                    .retryAfterSeconds = seconds});
 }
 
 } // namespace
@@ -149,13 +193,43 @@ std::vector<AuditEvent> discoverDueStores(Transaction &tx,
 }
 
 std::optional<AuditEvent> askForKeys(Transaction &tx, const domain::Caller &caller,
-                                     const QUuid &secretId)
+                                     const QUuid &secretId, bool lacksValues)
 {
-    const auto inspection = findAllowedInspection(tx, secretId, oncePerSecret);
-    if (!inspection ||
-        storage::call_rates::take(tx, u"inspect:"_s + core::toText(caller.id), perCallerAndMinute))
+    const auto inspection = findAllowedInspection(tx, secretId, oncePerSecret, lacksValues);
+    if (!inspection || takeLookup(tx, caller))
         return std::nullopt;
-    return queueInspection(tx, secretId, *inspection, oncePerSecret);
+    return queueInspection(tx, *inspection, oncePerSecret);
+}
+
+core::Result<std::vector<AuditEvent>> askForValues(Transaction &tx, const domain::Caller &caller,
+                                                   const QSet<QUuid> &secretIds)
+{
+    if (const auto wait = takeLookup(tx, caller))
+        return tooManyLookups(*wait);
+    const auto inspections =
+        withoutLocked(tx, storage::discovery_jobs::findInspections(tx, secretIds));
+    const auto excess =
+        storage::call_rates::spend(tx, u"reread:"_s + core::toText(caller.id), maxSecretsToReread,
+                                   static_cast<int>(inspections.size())) -
+        1min;
+    if (excess > 0s)
+        return tooManyLookups(
+            static_cast<int>(std::chrono::ceil<std::chrono::seconds>(excess).count()));
+
+    std::vector<storage::discovery_jobs::NewInspection> jobs;
+    for (const storage::Inspection &inspection : inspections) {
+        jobs.push_back(jobFor(inspection));
+        // The running job started too early to count, and a target has only one job at a time.
+        if (inspection.isRunning)
+            jobs.back().target += u"/again"_s;
+    }
+    const QSet<QUuid> inserted = storage::discovery_jobs::insertInspections(tx, jobs);
+    std::vector<AuditEvent> events;
+    for (const auto &[inspection, queued] : std::views::zip(inspections, jobs)) {
+        if (inserted.contains(queued.job.id))
+            events.push_back(inspectionEvent(inspection, queued.job));
+    }
+    return events;
 }
 
 std::vector<AuditEvent> askForNewKeys(Transaction &tx, const QUuid &storeId,
@@ -169,7 +243,7 @@ std::vector<AuditEvent> askForNewKeys(Transaction &tx, const QUuid &storeId,
         // version.
         const auto inspection =
             secretIds.contains(id) ? findAllowedInspection(tx, id, 0ms) : std::nullopt;
-        if (auto asked = inspection ? queueInspection(tx, id, *inspection, 0ms) : std::nullopt) {
+        if (auto asked = inspection ? queueInspection(tx, *inspection, 0ms) : std::nullopt) {
             asked->actor = u"system"_s;
             events.push_back(std::move(*asked));
         }

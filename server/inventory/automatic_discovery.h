@@ -5,6 +5,7 @@
 #include "server/platform/common/caller.h"
 #include "server/platform/database/transaction.h"
 #include "server/platform/transactions/audit_log.h"
+#include "shared/core/result.h"
 
 #include <chrono>
 #include <optional>
@@ -24,9 +25,23 @@ discoverDueStores(storage::Transaction &tx, std::optional<std::chrono::milliseco
 /// Asks an agent for the keys of a secret that the caller may list. To get them, the agent may read
 /// the values without an approval, so this is limited to once a minute per secret and 60 times a
 /// minute per caller, and locked secrets are skipped. Returns the audit event if an agent was
-/// asked.
-[[nodiscard]] std::optional<AuditEvent>
-askForKeys(storage::Transaction &tx, const domain::Caller &caller, const QUuid &secretId);
+/// asked. Set `lacksValues` if a plain value is unknown, to ask even if the keys were just
+/// reported.
+[[nodiscard]] std::optional<AuditEvent> askForKeys(storage::Transaction &tx,
+                                                   const domain::Caller &caller,
+                                                   const QUuid &secretId, bool lacksValues = false);
+
+/// The most secrets that askForValues() has inspected for one caller, at once and per minute.
+inline constexpr int maxSecretsToReread = 1000;
+
+/// Asks agents for the keys and plain values of secrets that the caller may list, however recently
+/// they were read. A result is fresh if its CurrentValues::readAt isn't before the time of this
+/// transaction. Skips secrets that are locked or have no online agent, and reuses queued jobs.
+///
+/// Counts as one call of askForKeys(). Returns RateLimited beyond that limit or maxSecretsToReread,
+/// and the transaction must then be rolled back. Otherwise, returns the audit events, if any.
+[[nodiscard]] core::Result<std::vector<AuditEvent>>
+askForValues(storage::Transaction &tx, const domain::Caller &caller, const QSet<QUuid> &secretIds);
 
 /// Asks an agent for the keys of each secret in `secretIds` that has a pending request. These
 /// secrets have a new version, so voters would otherwise no longer be warned about a misspelled

@@ -1,7 +1,9 @@
 #include "server/inventory/discovery_job_repository.h"
 
+#include "server/platform/database/id_array.h"
 #include "server/platform/database/object_rows.h"
 #include "shared/api/literal_names.h"
+#include "shared/core/uuid_text.h"
 
 namespace sb::storage {
 
@@ -13,6 +15,43 @@ namespace {
 /// store doesn't exist.
 const QString storeOfDiscovery = uR"(
     coalesce(store_id, sb_store_called(payload ->> 'target_provider_type', coalesce(scope_cluster, payload ->> 'cluster_name'))))"_s;
+
+/// Builds a query with a row for each secret `s` that meets the condition and each of its agents.
+QString selectInspections(const QString &condition)
+{
+    return uR"(
+        SELECT s.id, s.store_id, s.provider_type, nullif(s.cluster_name, '') AS cluster_name, s.kv_mount, s.secret_ref, a.id AS agent_id,
+               jsonb_exists(a.abilities, 'any_names') AS takes_any_names, EXISTS (SELECT FROM current_locks) AS has_locks,
+               CASE WHEN s.status = 'present' AND s.key_names IS NOT NULL AND NOT sb_is_unreadable(s) THEN s.version END AS known_version,
+               EXISTS (SELECT FROM sync_jobs j WHERE j.discover_target = 'secret:' || s.id AND j.status = 'claimed') AS is_running
+        FROM secrets s CROSS JOIN LATERAL sb_agents_at(s.store_id, s.provider_type) AS a
+        WHERE %1 AND s.store_id IS NOT NULL AND a.is_online AND jsonb_exists(a.abilities, 'inspect')
+        ORDER BY s.id, a.last_seen_at DESC)"_s.arg(condition);
+}
+
+/// Picks the first suitable agent for each secret.
+std::vector<Inspection> inspectionsFrom(const std::vector<Row> &rows)
+{
+    std::vector<Inspection> found;
+    for (const Row &row : rows) {
+        const QUuid id = row.uuid("id"_L1);
+        const api::Location secret{.providerType = row.text("provider_type"_L1),
+                                   .clusterName = row.optionalText("cluster_name"_L1),
+                                   .kvMount = row.optionalText("kv_mount"_L1),
+                                   .effectiveRef = row.text("secret_ref"_L1)};
+        if ((found.empty() || found.back().secretId != id) &&
+            (row.flag("takes_any_names"_L1) ||
+             !api::needsAnyNames(secret.providerType, secret.effectiveRef)))
+            found.push_back({.secretId = id,
+                             .storeId = row.uuid("store_id"_L1),
+                             .location = secret,
+                             .agentId = row.uuid("agent_id"_L1),
+                             .knownVersion = row.text("known_version"_L1),
+                             .mayBeLocked = row.flag("has_locks"_L1),
+                             .isRunning = row.flag("is_running"_L1)});
+    }
+    return found;
+}
 
 } // namespace
 
@@ -107,34 +146,59 @@ void discovery_jobs::setResult(Transaction &tx, const QUuid &jobId,
 }
 
 std::optional<Inspection> discovery_jobs::findInspection(Transaction &tx, const QUuid &secretId,
-                                                         std::chrono::milliseconds recent)
+                                                         std::chrono::milliseconds recent,
+                                                         bool lacksValues)
 {
-    static const QString listAgents = uR"(
-        SELECT s.store_id, s.provider_type, nullif(s.cluster_name, '') AS cluster_name, s.kv_mount, s.secret_ref, a.id AS agent_id,
-               jsonb_exists(a.abilities, 'any_names') AS takes_any_names, EXISTS (SELECT FROM current_locks) AS has_locks,
-               CASE WHEN s.status = 'present' AND s.key_names IS NOT NULL AND NOT sb_is_unreadable(s) THEN s.version END AS known_version
-        FROM secrets s CROSS JOIN LATERAL sb_agents_at(s.store_id, s.provider_type) AS a
-        WHERE s.id = ? AND s.store_id IS NOT NULL AND (s.key_names IS NULL OR s.keys_known_at < now() - :recent * interval '1 millisecond')
-          AND NOT EXISTS (SELECT FROM sync_jobs j WHERE j.discover_target = 'secret:' || s.id
-                                                    AND j.created_at > now() - :recent * interval '1 millisecond')
-          AND a.is_online AND jsonb_exists(a.abilities, 'inspect')
-        ORDER BY a.last_seen_at DESC)"_s;
+    static const QString listAgents = selectInspections(uR"(
+        s.id = ? AND (s.key_names IS NULL OR s.keys_known_at < now() - :recent * interval '1 millisecond'
+                      OR ?::boolean)
+        AND NOT EXISTS (SELECT FROM sync_jobs j WHERE j.discover_target = 'secret:' || s.id
+                                                  AND j.created_at > now() - :recent * interval '1 millisecond'))"_s);
 
-    for (const auto rows = tx.query(listAgents, {secretId, {"recent", recent.count()}});
-         const Row &row : rows) {
-        const api::Location secret{.providerType = row.text("provider_type"_L1),
-                                   .clusterName = row.optionalText("cluster_name"_L1),
-                                   .kvMount = row.optionalText("kv_mount"_L1),
-                                   .effectiveRef = row.text("secret_ref"_L1)};
-        if (row.flag("takes_any_names"_L1) ||
-            !api::needsAnyNames(secret.providerType, secret.effectiveRef))
-            return Inspection{.storeId = row.uuid("store_id"_L1),
-                              .location = secret,
-                              .agentId = row.uuid("agent_id"_L1),
-                              .knownVersion = row.text("known_version"_L1),
-                              .mayBeLocked = row.flag("has_locks"_L1)};
-    }
-    return std::nullopt;
+    const auto found =
+        inspectionsFrom(tx.query(listAgents, {secretId, {"recent", recent.count()}, lacksValues}));
+    return found.empty() ? std::nullopt : std::optional(found.front());
+}
+
+std::vector<Inspection> discovery_jobs::findInspections(Transaction &tx,
+                                                        const QSet<QUuid> &secretIds)
+{
+    static const QString listAgents = selectInspections(uR"(
+        s.id = ANY (ARRAY(SELECT sb_secret_id(id) FROM unnest(?::uuid[]) AS id))
+        AND NOT EXISTS (SELECT FROM sync_jobs j
+                        WHERE j.discover_target IN ('secret:' || s.id, 'secret:' || s.id || '/again') AND j.status = 'queued'))"_s);
+
+    return inspectionsFrom(tx.query(listAgents, {arrayOf(secretIds)}));
+}
+
+QSet<QUuid> discovery_jobs::insertInspections(Transaction &tx,
+                                              const std::vector<NewInspection> &inspections)
+{
+    // FOR KEY SHARE makes us wait for any concurrent merge, which may delete the store.
+    static const QString insertJobs = uR"(
+        INSERT INTO sync_jobs (id, job_type, agent_scope, scope_provider, scope_cluster, scope_agent, payload, correlation_id,
+                               store_id, secret_id, is_automatic, required_ability, discover_target)
+        SELECT id, 'discover', scope, scope ->> 'provider', cluster, (scope ->> 'agent_id')::uuid, payload, id, store, secret, true, ability, target
+        FROM jsonb_to_recordset(?::jsonb) AS new (id uuid, scope jsonb, cluster text, payload jsonb, store uuid, secret uuid, ability text, target text)
+        WHERE EXISTS (SELECT FROM stores WHERE id = new.store FOR KEY SHARE)
+        ORDER BY target
+        ON CONFLICT (discover_target) WHERE status IN ('queued', 'claimed') DO NOTHING
+        RETURNING id)"_s;
+
+    QJsonArray jobs;
+    for (const auto &[job, target, ability] : inspections)
+        jobs.append(QJsonObject{{u"id"_s, core::toText(job.id)},
+                                {u"scope"_s, job.agentScope},
+                                {u"cluster"_s, job.scopeCluster ? *job.scopeCluster : QJsonValue()},
+                                {u"payload"_s, job.payload},
+                                {u"store"_s, core::toText(job.storeId.value())},
+                                {u"secret"_s, core::toText(job.secretId.value())},
+                                {u"ability"_s, ability},
+                                {u"target"_s, target}});
+    QSet<QUuid> ids;
+    for (const auto rows = tx.query(insertJobs, {jsonText(jobs)}); const Row &row : rows)
+        ids.insert(row.uuid("id"_L1));
+    return ids;
 }
 
 std::vector<QUuid> discovery_jobs::listRequestedSecrets(Transaction &tx, const QUuid &storeId)

@@ -10,6 +10,8 @@
 #include <chrono>
 #include <optional>
 
+#include <QSet>
+
 namespace sb::storage {
 
 struct RunningDiscovery
@@ -39,6 +41,7 @@ struct Listing
 /// A secret, and an online agent that can report its keys.
 struct Inspection
 {
+    QUuid secretId = {};
     QUuid storeId = {};
     api::Location location = {};
     QUuid agentId = {};
@@ -46,6 +49,8 @@ struct Inspection
     QString knownVersion = {};
     /// False if no agent has a lock file.
     bool mayBeLocked = true;
+    /// True if an agent has already claimed an inspection of the secret.
+    bool isRunning = false;
 };
 
 namespace discovery_jobs {
@@ -65,9 +70,26 @@ void addListing(Transaction &tx, const QUuid &jobId, const Listing &listing);
 void setResult(Transaction &tx, const QUuid &jobId, const api::DiscoveryResult &result);
 
 /// Finds an agent to inspect the secret. Returns nullopt if no agent can, or if the keys were
-/// already requested or reported within `recent`.
+/// already requested or reported within `recent`. With `lacksValues`, a recent report doesn't
+/// count.
 [[nodiscard]] std::optional<Inspection> findInspection(Transaction &tx, const QUuid &secretId,
-                                                       std::chrono::milliseconds recent);
+                                                       std::chrono::milliseconds recent,
+                                                       bool lacksValues);
+/// Like findInspection(), for each secret that has no inspection in the queue, however recently it
+/// was inspected. The result is sorted by ID.
+[[nodiscard]] std::vector<Inspection> findInspections(Transaction &tx,
+                                                      const QSet<QUuid> &secretIds);
+
+struct NewInspection
+{
+    api::Job job = {};
+    QString target = {};
+    QString requiredAbility = {};
+};
+
+/// Like jobs::insertScheduled(), in one statement. Returns the IDs of the inserted jobs.
+[[nodiscard]] QSet<QUuid> insertInspections(Transaction &tx,
+                                            const std::vector<NewInspection> &inspections);
 /// Returns the store's secrets that have a pending request, not counting undos.
 [[nodiscard]] std::vector<QUuid> listRequestedSecrets(Transaction &tx, const QUuid &storeId);
 /// Expires the automatic discoveries that have been queued for longer than `maxWait`, and returns

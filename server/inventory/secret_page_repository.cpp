@@ -8,13 +8,13 @@ namespace sb::storage {
 
 using namespace Qt::StringLiterals;
 
-namespace {
-
-/// SQL columns of a row `s` of secrets.
-const QString secretPlaceColumns = uR"(
+QString secretPlaceColumns()
+{
+    return uR"(
     s.id, s.provider_type, nullif(s.cluster_name, '') AS cluster_name, s.kv_mount, s.secret_ref,
     s.store_id, sb_store_names(s.store_id) AS store_names,
     s.kv_mount = (SELECT default_mount FROM stores WHERE id = s.store_id) AS is_in_default_mount )"_s;
+}
 
 domain::ScopeTarget secretPlaceFrom(const Row &row)
 {
@@ -26,8 +26,6 @@ domain::ScopeTarget secretPlaceFrom(const Row &row)
             .storeId = row.optionalUuid("store_id"_L1),
             .storeNames = row.textList("store_names"_L1)};
 }
-
-} // namespace
 
 domain::SecretFacts secretFactsFrom(const QJsonObject &facts)
 {
@@ -58,7 +56,7 @@ domain::SecretFacts secretFactsFrom(const QJsonObject &facts)
 std::optional<SecretRow> secret_pages::find(Transaction &tx, const QUuid &id)
 {
     static const QString findSecret =
-        u"SELECT"_s + secretPlaceColumns + uR"(, s.labels, s.version,
+        u"SELECT"_s + secretPlaceColumns() + uR"(, s.labels, s.version,
                CASE WHEN s.missing_at IS NOT NULL THEN 'missing' ELSE s.status END AS state,
                CASE WHEN s.status <> 'unknown' THEN s.last_seen_at END AS last_seen_at,
                s.changed_at, s.changed_outside_at, s.outside_changes, sb_secret_facts(s.id, NULL) AS facts, )"_s +
@@ -113,7 +111,7 @@ std::optional<domain::SecretDeletion> secret_pages::findDeletion(Transaction &tx
 QHash<QUuid, domain::ScopeTarget> secret_pages::findPlaces(Transaction &tx, const QSet<QUuid> &ids)
 {
     static const QString listPlaces =
-        u"SELECT wanted.id AS wanted_id,"_s + secretPlaceColumns + uR"(
+        u"SELECT wanted.id AS wanted_id,"_s + secretPlaceColumns() + uR"(
         FROM unnest((SELECT ?::uuid[])) AS wanted (id) JOIN secrets s ON s.id = (SELECT sb_secret_id(wanted.id)))"_s;
 
     QHash<QUuid, domain::ScopeTarget> places;
@@ -128,7 +126,7 @@ std::vector<SecretAtPlace> secret_pages::listNamesakes(Transaction &tx, const QU
 {
     // OFFSET makes PostgreSQL start from the project, go to its targets, and then look up each
     // path. A target's prefix may or may not end with a slash.
-    static const QString listSecrets = u"SELECT"_s + secretPlaceColumns + uR"(
+    static const QString listSecrets = u"SELECT"_s + secretPlaceColumns() + uR"(
         FROM environments e
         CROSS JOIN LATERAL (SELECT * FROM store_targets WHERE environment_id = e.id OFFSET 0) AS t
         CROSS JOIN LATERAL (

@@ -33,6 +33,9 @@ struct SecretAtPlace
     domain::ScopeTarget place = {};
 };
 
+/// Returns the SQL columns of a row `s` of secrets that secretPlaceFrom() reads, and its `id`.
+[[nodiscard]] QString secretPlaceColumns();
+[[nodiscard]] domain::ScopeTarget secretPlaceFrom(const Row &row);
 /// Reads the result of the SQL function sb_secret_facts.
 [[nodiscard]] domain::SecretFacts secretFactsFrom(const QJsonObject &facts);
 

@@ -1,6 +1,7 @@
 #include "server/locks/lock_repository.h"
 
 #include "server/platform/database/json_text.h"
+#include "shared/core/uuid_text.h"
 
 #include <algorithm>
 
@@ -73,6 +74,37 @@ domain::StoreLocks locks::listAt(Transaction &tx, const std::optional<QUuid> &st
                                                   {"ref", secret.effectiveRef}})
                               .value()
                               .jsonObject("locks"_L1));
+}
+
+std::vector<domain::StoreLocks> locks::listAtEach(Transaction &tx,
+                                                  std::span<const domain::ScopeTarget> places)
+{
+    static const QString listLocks = uR"(
+        SELECT wanted.at, jsonb_object_agg(one.agent_id, to_jsonb(one)) AS locks
+        FROM jsonb_to_recordset(?::jsonb) AS wanted (at integer, id uuid, provider text, store text, mount text, ref text)
+        CROSS JOIN LATERAL (
+            SELECT agent_id, agent_name, has_lock, sb_places_at(places, coalesce(mount, default_mount), ref) AS places
+            FROM sb_store_locks(id, provider, store)) AS one
+        WHERE EXISTS (SELECT FROM current_locks)
+        GROUP BY wanted.at HAVING bool_or(one.places IS NOT NULL))"_s;
+
+    const auto orNull = [](const std::optional<QString> &text) {
+        return text ? QJsonValue(*text) : QJsonValue();
+    };
+    QJsonArray wanted;
+    for (const domain::ScopeTarget &place : places)
+        wanted.append(
+            QJsonObject{{u"at"_s, wanted.size()},
+                        {u"id"_s, place.storeId ? core::toText(*place.storeId) : QJsonValue()},
+                        {u"provider"_s, place.location.providerType},
+                        {u"store"_s, orNull(place.location.clusterName)},
+                        {u"mount"_s, orNull(place.location.kvMount)},
+                        {u"ref"_s, place.location.effectiveRef}});
+    std::vector<domain::StoreLocks> found(places.size());
+    for (const auto rows = tx.query(listLocks, {jsonText(wanted)}); const Row &row : rows)
+        found.at(static_cast<std::size_t>(row.integer("at"_L1))) =
+            storeLocksFrom(row.jsonObject("locks"_L1));
+    return found;
 }
 
 std::optional<AgentLock> locks::findByKey(Transaction &tx, const QByteArray &agentKey,

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "server/locks/store_locks.h"
+#include "server/platform/common/scope_match.h"
 #include "server/platform/database/transaction.h"
 #include "shared/lock/lock_file.h"
 
@@ -33,6 +34,9 @@ namespace locks {
 /// contain the secret.
 [[nodiscard]] domain::StoreLocks listAt(Transaction &tx, const std::optional<QUuid> &storeId,
                                         const api::Location &secret);
+/// Like listAt(), for each of the places, in the same order.
+[[nodiscard]] std::vector<domain::StoreLocks>
+listAtEach(Transaction &tx, std::span<const domain::ScopeTarget> places);
 /// Finds the agent that reported this public key, among those that have a store with the secret's
 /// store name. Anyone who can create an agent can report another agent's key, so we rank the
 /// matches: first agents whose store also has this name on the server, then online before offline,

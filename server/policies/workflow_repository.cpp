@@ -54,6 +54,25 @@ QString selectRules(const QString &workflows, const QString &policies)
         FULL JOIN %2 p ON false)"_s.arg(workflows, policies);
 }
 
+/// Like selectRules(), for the policies whose lookup key is in the array that `selectKeys` returns.
+QString selectRulesWithKeys(const QString &selectKeys)
+{
+    return uR"(
+        WITH candidates AS MATERIALIZED (
+            SELECT * FROM policy_rules WHERE sb_lookup_key(selector) COLLATE "C" = ANY ((%1)::text[])) )"_s
+               .arg(selectKeys) +
+           selectRules(uR"((
+            SELECT found.* FROM (SELECT workflow_id FROM candidates UNION SELECT id FROM workflow_definitions WHERE is_default) AS wanted (id)
+            CROSS JOIN LATERAL (SELECT * FROM workflow_definitions WHERE id = wanted.id OFFSET 0) AS found))"_s,
+                       u"candidates"_s);
+}
+
+QStringList storeNamesOf(const domain::ScopeTarget &place)
+{
+    return place.storeId ? place.storeNames
+                         : QStringList{place.location.clusterName.value_or(QString())};
+}
+
 PoliciesAndWorkflows rulesFrom(const std::vector<Row> &rows)
 {
     PoliciesAndWorkflows found;
@@ -86,19 +105,26 @@ PoliciesAndWorkflows workflows::listWithPolicies(Transaction &tx)
 PoliciesAndWorkflows workflows::listWithPoliciesFor(Transaction &tx,
                                                     const domain::ScopeTarget &place)
 {
-    static const QString listSome = uR"(
-        WITH candidates AS MATERIALIZED (
-            SELECT * FROM policy_rules WHERE sb_lookup_key(selector) COLLATE "C" = ANY ((SELECT sb_lookup_keys(?, ?, ?::jsonb))::text[])) )"_s +
-                                    selectRules(uR"((
-            SELECT found.* FROM (SELECT workflow_id FROM candidates UNION SELECT id FROM workflow_definitions WHERE is_default) AS wanted (id)
-            CROSS JOIN LATERAL (SELECT * FROM workflow_definitions WHERE id = wanted.id OFFSET 0) AS found))"_s,
-                                                u"candidates"_s);
+    static const QString listSome = selectRulesWithKeys(u"SELECT sb_lookup_keys(?, ?, ?::jsonb)"_s);
 
-    const QStringList names = place.storeId
-                                  ? place.storeNames
-                                  : QStringList{place.location.clusterName.value_or(QString())};
-    return rulesFrom(
-        tx.query(listSome, {place.projectId, place.location.effectiveRef, jsonText(names)}));
+    return rulesFrom(tx.query(
+        listSome, {place.projectId, place.location.effectiveRef, jsonText(storeNamesOf(place))}));
+}
+
+PoliciesAndWorkflows workflows::listWithPoliciesForEach(Transaction &tx,
+                                                        std::span<const domain::ScopeTarget> places)
+{
+    static const QString listSome = selectRulesWithKeys(uR"(
+        SELECT array_agg(DISTINCT key)
+        FROM jsonb_to_recordset(?::jsonb) AS place (project uuid, ref text, stores jsonb), unnest(sb_lookup_keys(project, ref, stores)) AS key)"_s);
+
+    QJsonArray wanted;
+    for (const domain::ScopeTarget &place : places)
+        wanted.append(QJsonObject{
+            {u"project"_s, place.projectId ? core::toText(*place.projectId) : QJsonValue()},
+            {u"ref"_s, place.location.effectiveRef},
+            {u"stores"_s, QJsonArray::fromStringList(storeNamesOf(place))}});
+    return rulesFrom(tx.query(listSome, {jsonText(wanted)}));
 }
 
 std::vector<Workflow> workflows::list(Transaction &tx)

@@ -29,6 +29,9 @@ namespace workflows {
 /// but has fewer to consider.
 [[nodiscard]] PoliciesAndWorkflows listWithPoliciesFor(Transaction &tx,
                                                        const domain::ScopeTarget &place);
+/// Like listWithPoliciesFor(), but returns the rules that any of the places needs.
+[[nodiscard]] PoliciesAndWorkflows
+listWithPoliciesForEach(Transaction &tx, std::span<const domain::ScopeTarget> places);
 /// Lists all workflows by name, including disabled ones. Each includes the name of its approver
 /// role.
 [[nodiscard]] std::vector<api::Workflow> list(Transaction &tx);

@@ -163,6 +163,8 @@ struct JobPayload
     QStringList signatures = {};
     /// Present only in the response to a claim, where an inspection has it too.
     std::optional<LatestVersion> latestVersion = {};
+    /// The keys whose values the agent reports. Present only where `latestVersion` can be.
+    QStringList plainKeys = {};
 
     // Set for a patch.
     std::optional<std::vector<WrapOfKey>> wraps = {};
@@ -215,6 +217,7 @@ struct JobPayload
                          field("order", &P::order).readableIfSet(),
                          field("signatures", &P::signatures).readableIfSet(),
                          field("latest_version", &P::latestVersion).readableIfSet(),
+                         field("plain_keys", &P::plainKeys).readableIfSet(),
                          field("wraps", &P::wraps).readableIfSet(),
                          field("generate", &P::generatedValues).readableIfSet(),
                          field("remove", &P::removedKeys).readableIfSet(),

@@ -2,12 +2,13 @@
 // retries: only the caller can judge whether a retry is safe.
 #pragma once
 
-#include "shared/api/value_type.h"
+#include "shared/api/plain_value.h"
 #include "shared/client/api_channel.h"
 #include "shared/core/timestamp.h"
 #include "shared/crypto/dek_envelope.h"
 #include "shared/crypto/sealed_envelope.h"
 
+#include <map>
 #include <optional>
 #include <vector>
 
@@ -92,8 +93,8 @@ struct ServedStore
     QString defaultMount = {};
 };
 
-/// What an agent reports about one secret. It never includes a value, or a value's length or
-/// digest.
+/// What an agent reports about one secret. Except for `plainValues`, it never includes a value, or
+/// a value's length or digest.
 struct SecretState
 {
     bool exists = false;
@@ -109,6 +110,8 @@ struct SecretState
     /// For a store without `versionCreatedAt`: when the secret was last modified.
     std::optional<core::Timestamp> updatedAt = {};
     std::optional<core::Timestamp> expiresAt = {};
+    /// The secret's keys that the job lists as plain. A value is unset if it stays hidden.
+    std::map<QString, std::optional<api::PlainValue>> plainValues = {};
 };
 
 /// A value that a job has read, encrypted with the job's data key.

@@ -11,6 +11,7 @@
 #include "cli/requests/submit/set_submission.h"
 #include "cli/requests/submit/value_warnings.h"
 #include "cli/terminal/terminal_text.h"
+#include "shared/api/key_forms.h"
 #include "shared/core/wording.h"
 
 #include <algorithm>
@@ -41,7 +42,7 @@ QStringList destinationKeys(const Folder &source, const Folder &destination, QSt
         return keys;
     for (QString &key : keys) {
         if (const QString stored = storedKeyOf(source, key);
-            upperCasePath(stored) != upperCasePath(key))
+            api::upperCasePath(stored) != api::upperCasePath(key))
             key = stored;
     }
     return keys;

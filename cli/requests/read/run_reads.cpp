@@ -8,6 +8,7 @@
 #include "cli/requests/submit/typed_keys.h"
 #include "cli/terminal/terminal_text.h"
 #include "cli/terminal/value_lines.h"
+#include "shared/api/key_forms.h"
 #include "shared/api/provider_types.h"
 #include "shared/contract/limits.h"
 #include "shared/core/system.h"
@@ -103,7 +104,7 @@ KeysByVariable variablesAsTyped(const RunSource &source)
 /// Returns the upper-case variable for a key that the user typed.
 QString variableOfTypedKey(const QString &key)
 {
-    const QString name = upperCaseForm(key);
+    const QString name = api::upperCaseForm(key);
     // Validate the name separately. Names derived from keys must be valid in a shell, but pairs
     // aren't checked for that.
     (void)orStop(keysOfVariables(QStringList{name}, {}));
@@ -116,7 +117,7 @@ void addUnnamedKeys(KeysByVariable &variables, const RunSource &source, const QS
 {
     QStringList problems;
     for (const QString &key : keys) {
-        const QString name = source.folder ? upperCaseForm(key) : key;
+        const QString name = source.folder ? api::upperCaseForm(key) : key;
         QString fault = validateUnnamedVariable(name);
         if (const auto [other, isNew] = variables.emplace(name, key); !isNew && fault.isEmpty())
             fault = u"%1 also sets the variable %2"_s.arg(core::quoted(other->second), name);
@@ -151,7 +152,7 @@ KeysByVariable variablesOfFolder(Session &session, const Invocation &given, cons
     others.removeIf([&](const QString &key) { return renamed.contains(key); });
     addUnnamedKeys(variables, source, others);
     for (const QString &key : std::as_const(others))
-        spellings[upperCaseForm(key)] = {key};
+        spellings[api::upperCaseForm(key)] = {key};
     return variables;
 }
 

@@ -12,6 +12,7 @@
 #include "cli/requests/view/key_view.h"
 #include "cli/terminal/local_time.h"
 #include "cli/terminal/terminal_text.h"
+#include "shared/api/key_forms.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/store_rules.h"
 #include "shared/client/inventory_api.h"
@@ -122,7 +123,7 @@ bool isLiteralName(Session &session, const Folder &folder, const QStringList &ty
 
 QString comparedForm(const Folder &folder, const QString &key)
 {
-    return folder.matchesSlashesExactly ? upperCasePath(key) : upperCaseForm(key);
+    return folder.matchesSlashesExactly ? api::upperCasePath(key) : api::upperCaseForm(key);
 }
 
 /// Returns the known secret that matches `key`, or nullptr. Ends the command if several match.
@@ -281,16 +282,6 @@ void stopAtUnsupportedSubfolders(const Folder &folder, const QStringList &keys)
 }
 
 } // namespace
-
-QString upperCaseForm(QString key)
-{
-    return upperCasePath(std::move(key)).replace(u'/', u'_');
-}
-
-QString upperCasePath(QString key)
-{
-    return key.replace(u'-', u'_').replace(u'.', u'_').toUpper();
-}
 
 QString storedKeyOf(const Folder &folder, const QString &key)
 {

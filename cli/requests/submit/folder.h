@@ -32,12 +32,6 @@ struct Folder
     }
 };
 
-/// Normalizes a key for comparisons and variable names. For example, `db-user` and `db/user` become
-/// `DB_USER`.
-[[nodiscard]] QString upperCaseForm(QString key);
-/// Like upperCaseForm(), but keeps slashes.
-[[nodiscard]] QString upperCasePath(QString key);
-
 /// Returns `key` as the store spells it, or unchanged if it matches no known secret. Ends the
 /// command if it matches several.
 [[nodiscard]] QString storedKeyOf(const Folder &folder, const QString &key);

@@ -12,6 +12,7 @@
 #include "cli/requests/view/secret_notes.h"
 #include "cli/terminal/questions.h"
 #include "cli/terminal/terminal_text.h"
+#include "shared/api/key_forms.h"
 #include "shared/api/provider_types.h"
 #include "shared/core/wording.h"
 #include "shared/lock/distrust.h"
@@ -262,7 +263,7 @@ Invocation withOwnNameAsValueKey(Session &session, Invocation given, const Acces
     const auto formsOf = [](const AccessRequest &one) {
         QStringList forms;
         for (QString path = one.targetSecretRef; !path.isEmpty(); path = path.section(u'/', 1))
-            forms.append(upperCaseForm(path));
+            forms.append(api::upperCaseForm(path));
         return forms;
     };
     // Only accept names that are unique in the set, because they could otherwise refer to another
@@ -277,7 +278,7 @@ Invocation withOwnNameAsValueKey(Session &session, Invocation given, const Acces
             continue;
         for (QString &text : given.options[option]) {
             const QString key = option == valueFile ? text.section(u'=', 0, 0) : text;
-            if (forms.contains(upperCaseForm(key)))
+            if (forms.contains(api::upperCaseForm(key)))
                 text.replace(0, key.size(), api::valueKey.toString());
         }
     }

@@ -30,6 +30,10 @@ enum class FingerprintUse {
     CheckResultKey = 12,
     /// Key that encrypts the values that an agent sends under one claim.
     ClaimDataKey = 13,
+    /// Key that encrypts the plain values of one version of a secret.
+    PlainValuesKey = 14,
+    /// Key that encrypts the plain copy of one new value.
+    NewPlainValueKey = 15,
 };
 
 /// Returns 32 bytes. The same bytes have a different fingerprint for each use.

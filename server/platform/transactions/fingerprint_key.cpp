@@ -59,6 +59,21 @@ Result<SecretBytes> openedUnder(const SecretBytes &key, QByteArrayView sealed)
     return crypto::aesGcmOpen(key.span(), sealed.first(size), {}, sealed.sliced(size));
 }
 
+/// Appends a marker, and then zeros up to the next multiple of 256 bytes.
+SecretBytes padded(const SecretBytes &bytes)
+{
+    constexpr std::size_t step = 256;
+    SecretBytes result((bytes.size() / step + 1) * step);
+    std::ranges::fill_n(result.data(), static_cast<std::ptrdiff_t>(result.size()), 0);
+    *std::ranges::copy(bytes.span(), result.data()).out = 1;
+    return result;
+}
+
+SecretBytes unpadded(const SecretBytes &bytes)
+{
+    return SecretBytes::copyOf(bytes.view().substr(0, bytes.view().find_last_not_of('\0')));
+}
+
 } // namespace
 
 Result<FingerprintKey> FingerprintKey::open(const UnitOfWork &unitOfWork, crypto::Kms &kms,
@@ -145,6 +160,34 @@ Result<SecretBytes> FingerprintKey::openCheckResult(const QUuid &wrapId,
                                                     const QByteArray &sealed) const
 {
     return openedUnder(keyFor(crypto::FingerprintUse::CheckResultKey, wrapId.toRfc4122()), sealed);
+}
+
+QByteArray FingerprintKey::sealPlainValues(const QUuid &secretId, const QString &version,
+                                           const SecretBytes &values) const
+{
+    const QByteArray owner = secretId.toRfc4122() + version.toUtf8();
+    return sealedUnder(keyFor(crypto::FingerprintUse::PlainValuesKey, owner), padded(values));
+}
+
+Result<SecretBytes> FingerprintKey::openPlainValues(const QUuid &secretId, const QString &version,
+                                                    const QByteArray &sealed) const
+{
+    const QByteArray owner = secretId.toRfc4122() + version.toUtf8();
+    return openedUnder(keyFor(crypto::FingerprintUse::PlainValuesKey, owner), sealed)
+        .transform(unpadded);
+}
+
+QByteArray FingerprintKey::sealNewPlainValue(const QUuid &wrapId, const SecretBytes &value) const
+{
+    return sealedUnder(keyFor(crypto::FingerprintUse::NewPlainValueKey, wrapId.toRfc4122()),
+                       padded(value));
+}
+
+Result<SecretBytes> FingerprintKey::openNewPlainValue(const QUuid &wrapId,
+                                                      const QByteArray &sealed) const
+{
+    return openedUnder(keyFor(crypto::FingerprintUse::NewPlainValueKey, wrapId.toRfc4122()), sealed)
+        .transform(unpadded);
 }
 
 Result<SecretBytes> FingerprintKey::unwrap(crypto::Kms &kms, const WrappedKey &stored)

@@ -117,6 +117,19 @@ public:
     [[nodiscard]] core::Result<core::SecretBytes> openCheckResult(const QUuid &wrapId,
                                                                   const QByteArray &sealed) const;
 
+    /// Encrypts the plain values of one version of a secret. They're padded to a multiple of 256
+    /// bytes, and need no `kms rewrap`.
+    [[nodiscard]] QByteArray sealPlainValues(const QUuid &secretId, const QString &version,
+                                             const core::SecretBytes &values) const;
+    /// Returns InvalidValue if the values belong to another secret or version.
+    [[nodiscard]] core::Result<core::SecretBytes>
+    openPlainValues(const QUuid &secretId, const QString &version, const QByteArray &sealed) const;
+    /// Like sealPlainValues(), for the new value in a wrap.
+    [[nodiscard]] QByteArray sealNewPlainValue(const QUuid &wrapId,
+                                               const core::SecretBytes &value) const;
+    [[nodiscard]] core::Result<core::SecretBytes> openNewPlainValue(const QUuid &wrapId,
+                                                                    const QByteArray &sealed) const;
+
     /// Returns the key with which an agent encrypts the values of a read on their way to the
     /// server. It's derived, so that a claim needs neither the key service nor a stored key, and
     /// any server can receive the values. Nothing is stored under it.
