@@ -29,7 +29,7 @@ function entry(wanted, post, maxKiB) {
   const value = valueField({rows: 4, maxKiB});
   value.input.required = true;
   return {
-    fields: [h('p', {}, askText(wanted)), wanted.note && h('p', {class: 'note plain prose', dir: 'auto'}, wanted.note),
+    fields: [h('p', {}, askText(wanted)), wanted.note && h('p', {class: 'note neutral prose', dir: 'auto'}, wanted.note),
       wanted.requester_has_access && h('p', {class: 'remark warning'},
         'The requester has been granted timed access to this secret and can see the new values without another approval.'),
       h('div', {}, value.element, value.tools),

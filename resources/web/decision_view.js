@@ -109,7 +109,7 @@ export function decisionView(action, isSingle, changed) {
       else update(top, h('p', {}, visible(preview.sentence), ...levelTags(sharedTags(requests())).flatMap((each) => [' ', each])), worstLine());
       update(concerns, ...preview.concerns.map(concernRemark));
       update(details, ...preview.details.map(detailRow));
-      effect.className = `note ${action === 'emergency' ? 'bad' : action === 'approve' && isProduction(request) ? 'production' : 'plain'}`;
+      effect.className = `note ${action === 'emergency' ? 'bad' : action === 'approve' && isProduction(request) ? 'production' : 'neutral'}`;
       if (isSingle) update(list, showsKeys && keyTable(request));
       else arrange(list, preview.items.map((item) => drawItem(item, hasChanged)));
       list.setAttribute('aria-busy', String(preview.is_refreshing));

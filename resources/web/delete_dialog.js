@@ -30,7 +30,7 @@ export async function requestDelete(secret) {
     h('p', {}, 'An agent will delete ', h('strong', {}, visible(secret.secret_name)),
       '. You can restore the secret by undoing the deletion.'),
     ...warningRemarks(preview),
-    preview.approval_text && h('p', {class: `note ${preview.is_production ? 'production' : 'plain'}`}, withLocalTimes(preview.approval_text)),
+    preview.approval_text && h('p', {class: `note ${preview.is_production ? 'production' : 'neutral'}`}, withLocalTimes(preview.approval_text)),
     field('Reason', justification, [preview.justification_hint, reasonHint].filter(Boolean).join(' '))];
   await ask({title: 'Delete this secret?', submit: 'Request deletion', isDangerous: true, fields, action: async () => {
     try {

@@ -27,7 +27,7 @@ function isBareBase64(line) {
  * @param {string} following The lines below.
  * @returns {{value?: string, fault?: string}}
  */
-function plainValue(rest, following) {
+function unquotedValue(rest, following) {
   const hash = rest.indexOf('#');
   if (hash >= 0 && !/[ \t]/.test(rest[hash - 1] ?? '')) return {fault: 'The “#” could start a comment or be part of the value.'};
   const value = (hash < 0 ? rest : rest.slice(0, hash)).replace(/^[ \t]+|[ \t]+$/g, '');
@@ -71,7 +71,7 @@ function valueAt(text) {
   const quoted = /^[ \t]*(?:"((?:\\[^]|[^"\\])*)"|'((?:\\[^]|[^'\\])*)')([^\n]*)/.exec(text);
   const [line] = text.split('\n', 1);
   if (!quoted) {
-    return {.../^[ \t]*['"]/.test(line) ? {fault: 'The closing quote is missing.'} : plainValue(line, text.slice(line.length)), length: line.length};
+    return {.../^[ \t]*['"]/.test(line) ? {fault: 'The closing quote is missing.'} : unquotedValue(line, text.slice(line.length)), length: line.length};
   }
   const [quote, inner, behind] = [quoted[1] === undefined ? '\'' : '"', quoted[1] ?? quoted[2], quoted[3]];
   // Continue with the next line, so that the keys below aren't lost.
@@ -99,7 +99,7 @@ export function readEnv(text) {
     const start = entry.exec(rest);
     // The previous line may be the start of a wrapped base64 value. openssl wraps at 64 characters, and base64(1) at 76.
     const followsBase64 = /^[A-Za-z\d+/]{64}$/.test(previous.trimEnd().slice(-64));
-    if (start && followsBase64 && plainValue(rest.slice(start[0].length, length), '').value === '=') {
+    if (start && followsBase64 && unquotedValue(rest.slice(start[0].length, length), '').value === '=') {
       unread.push(number);
       wrapped.push(number);
     } else if (start && !isBareBase64(rest.slice(0, length).trim())) {

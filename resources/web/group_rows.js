@@ -60,7 +60,7 @@ export function similarRow(requests, {different, ...parts}) {
   const haveSameVotes = requests.every((each) => each.approve_count === first.approve_count && each.required_approvals === first.required_approvals);
   const request = {...first, justification: [...new Set(requests.map((each) => each.justification))].join(' · '),
     required_approvals: haveSameVotes ? first.required_approvals : 0};
-  const tags = [...levelTags(requests.flatMap(({summary}) => summary.tags)), different > 0 && tag(`${different} to review individually`, 'plain')];
+  const tags = [...levelTags(requests.flatMap(({summary}) => summary.tags)), different > 0 && tag(`${different} to review individually`, 'neutral')];
   return groupRow({...parts, path: pathOf(requests), request, action: similarAction(requests), tags}, `Approve ${requests.length}…`);
 }
 
@@ -72,7 +72,7 @@ export function setRow(entry, {isCurrent, awaitsReply}) {
   const {summary} = entry;
   const hasValues = isReadyToReveal(entry) || Boolean(accessLeft(entry));
   const tags = [...levelTags(summary.tags), !(hasValues && entry.set.status === 'executed') && setStatusTag(entry.set, [entry]),
-    hasValues && statusTag(entry), awaitsReply && tag('needs reply', 'warning'), tag('set', 'plain')];
+    hasValues && statusTag(entry), awaitsReply && tag('needs reply', 'warning'), tag('set', 'neutral')];
   // Hide the vote count, which is only that of one member.
   return groupRow({path: pathOf([entry]), request: {...entry, required_approvals: 0}, action: summary.action, place: visible(summary.place), tags, isCurrent},
     'Approve set…');

@@ -11,7 +11,7 @@ const tones = {new: 'accent', restored: 'accent', removed: 'warning'};
  * @param {KeyChange} change
  */
 export function keyTone({state, is_suspicious: isSuspicious}) {
-  if (!isSuspicious) return tones[state] ?? 'plain';
+  if (!isSuspicious) return tones[state] ?? 'neutral';
   return state === 'replaced' ? 'warning' : 'bad';
 }
 

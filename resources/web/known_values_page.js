@@ -22,8 +22,8 @@ function taskOf(value) {
   const how = value.known_by === 'link' ? 'requested via link' : value.known_by;
   const link = h('a', {'class': 'row', 'href': addressOf(path), 'data-key': value.id},
     h('span', {class: 'what'}, h('strong', {}, visible(value.secret)), ' ', h('code', {}, key)),
-    h('span', {class: 'tags'}, tag([value.state, value.note].filter(Boolean).join(': '), value.state === 'current' ? 'accent' : 'plain'),
-      value.open_change_id && tag('change pending', 'plain')),
+    h('span', {class: 'tags'}, tag([value.state, value.note].filter(Boolean).join(': '), value.state === 'current' ? 'accent' : 'neutral'),
+      value.open_change_id && tag('change pending', 'neutral')),
     h('span', {class: 'who'}, value.user),
     h('span', {class: 'when', title: exact(value.known_at)}, `${how} ${ago(value.known_at)}`));
   return {id: value.id, name: `${key} in ${visible(value.secret)}`, secretId: value.secret_id, key: value.all_keys ? undefined : value.key,
@@ -38,7 +38,7 @@ export function knownValuesPage() {
       h('p', {class: 'empty'}, 'This report requires a role that lets you read the audit trail and view all requests.')]};
   }
   const email = h('input', {...verbatim, name: 'email', inputmode: 'email', value: new URLSearchParams(location.search).get('email') ?? ''});
-  const summary = h('p', {class: 'note plain', role: 'status'});
+  const summary = h('p', {class: 'note neutral', role: 'status'});
   const gaps = h('p', {class: 'hint'});
   const actions = h('div', {class: 'buttons'});
   const work = workList(actions);

@@ -3,7 +3,7 @@ import {h} from './dom.js';
 
 const candidates = /(?<![\p{L}\p{N}_:/])https?:\/\/[^\p{White_Space}<>"“”]+/giu;
 /** Only link URLs that have an ASCII host and no user name, so that a link leads where it appears to. */
-const plain = /^[A-Za-z]+:\/\/[A-Za-z0-9.-]+(:[0-9]+)?([/?#][^\\\ufffd\p{Cc}\p{Cf}\p{Default_Ignorable_Code_Point}]*)?$/u;
+const linkable = /^[A-Za-z]+:\/\/[A-Za-z0-9.-]+(:[0-9]+)?([/?#][^\\\ufffd\p{Cc}\p{Cf}\p{Default_Ignorable_Code_Point}]*)?$/u;
 
 /**
  * Strips trailing punctuation that belongs to the surrounding sentence.
@@ -17,9 +17,9 @@ function withoutPunctuation(address) {
 }
 
 /** @param {string} address */
-function isPlain(address) {
+function isLinkable(address) {
   try {
-    return plain.test(address) && Boolean(new URL(address));
+    return linkable.test(address) && Boolean(new URL(address));
   } catch {
     return false;
   }
@@ -31,7 +31,7 @@ export function prose(text = '') {
   let done = 0;
   for (const {0: candidate, index = 0} of text.matchAll(candidates)) {
     const href = withoutPunctuation(candidate);
-    if (!isPlain(href)) continue;
+    if (!isLinkable(href)) continue;
     // Give the link its own text direction, so that the text before it can't reverse it.
     element.append(text.slice(done, index), h('a', {href, dir: 'ltr', target: '_blank', rel: 'noopener noreferrer'}, href));
     done = index + href.length;

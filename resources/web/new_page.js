@@ -10,17 +10,17 @@ import {dueField, laterField} from './later_field.js';
 import {formLock, lockedSecretText} from './locked.js';
 import {follow} from './notices.js';
 import {nowhere, placeFields} from './place_fields.js';
-import {confirmKeys, keyDoubt, keyModeOf} from './plain_values.js';
 import {loadPreviewsNow, previewer} from './preview.js';
 import {navigate} from './router.js';
 import {findSecret} from './secret_page.js';
 import {knownSecretOf, secretPicker} from './secret_picker.js';
 import {holds, me} from './session.js';
+import {confirmKeys, keyDoubt, keyModeOf} from './single_values.js';
 import {checkingPoster} from './value_checks.js';
 import {databaseUserType, typesWithValueKey, visible} from './words.js';
 
 const jsonNote = 'In this store, the key “value” represents the whole secret. Other keys are stored as fields in a JSON object.';
-const plainValueNote = 'Leave the key empty to store a plain value. Keys other than “value” are stored as fields in a JSON object.';
+const singleValueNote = 'Leave the key empty to store a single value. Keys other than “value” are stored as fields in a JSON object.';
 
 /** @param {{email?: string, note?: string}} ask */
 function askOf({email, note}) {
@@ -140,7 +140,7 @@ export function newPage() {
     const mode = read.checked ? 'keys' : keyModeOf(place.peek().provider, preview.latest());
     keys.show(preview.latest(), mode);
     valueKeyNote.hidden = mode === 'single' || !hasValueKey();
-    setText(valueKeyNote, mode === 'implied' ? plainValueNote : jsonNote);
+    setText(valueKeyNote, mode === 'implied' ? singleValueNote : jsonNote);
   }
 
   function peek() {
@@ -207,7 +207,7 @@ export function newPage() {
 
   const element = form({submit: first.corrects ? 'Submit correction' : title, action: submit, fields: [
     linkFault,
-    first.corrects && h('p', {class: 'note plain'}, 'A new request will replace the original and will need its own approvals.',
+    first.corrects && h('p', {class: 'note neutral'}, 'A new request will replace the original and will need its own approvals.',
       first.isFromSet && ' It stays in the set, and the other requests keep their approvals.'),
     first.corrects && first.keys.some(({ask}) => ask && !ask.email) && h('p', {class: 'note warning'},
       'Any links you have already sent will stop working. Create new ones after you submit the correction.'),

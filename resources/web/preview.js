@@ -49,7 +49,7 @@ export function previewer(read, show, pause = 1000) {
     show(preview);
     update(element, fault && h('p', {class: 'hint'}, `Could not check the keys. ${fault}`),
       ...preview ? warningRemarks(preview) : [],
-      preview?.approval_text && h('p', {class: `note ${preview.is_production ? 'production' : 'plain'}`}, withLocalTimes(preview.approval_text)));
+      preview?.approval_text && h('p', {class: `note ${preview.is_production ? 'production' : 'neutral'}`}, withLocalTimes(preview.approval_text)));
   }
 
   /** @param {object} body */

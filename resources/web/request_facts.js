@@ -87,11 +87,11 @@ export function earlierComments({correction, colleague_comments: shownAbove = []
  */
 function shortKeys(request) {
   const generated = Object.keys(request.generated_values ?? {});
-  const isPlain = typesWithValueKey.includes(request.location.provider_type) && request.target_keys.join() === valueKey;
+  const isSingle = typesWithValueKey.includes(request.location.provider_type) && request.target_keys.join() === valueKey;
   return request.target_keys.map((key) => {
     const change = request.key_changes?.keys.find((each) => each.key_name === key);
     const showsState = change && (request.set || change.state !== 'replaced');
-    return h('span', {class: 'key'}, ' ', !isPlain && h('code', {}, visible(key)),
+    return h('span', {class: 'key'}, ' ', !isSingle && h('code', {}, visible(key)),
       request.removed_keys?.includes(key) && change?.state !== 'removed' && h('strong', {}, ' remove'),
       ...showsState ? keyState({...change, note: change.is_suspicious ? change.note : undefined}) : [], ...findingMarks(request, key),
       h('span', {class: 'hint'}, generated.includes(key) ? ' random' : ` ${askedHint(request, key) ?? ''}`));
@@ -120,7 +120,7 @@ export function memberLine(request, all) {
 /** @param {AccessRequest} request */
 function databaseUsers({database_users: users = [], folded_users_text: folded}) {
   const lines = (/** @type {boolean} */ isFolded) => users.filter((user) => Boolean(user.is_folded) === isFolded).map((user) => h('p', {},
-    user.state === 'not_removed' && (user.is_expired_unconfirmed ? tag('Not confirmed', 'plain') : tag('Not removed', 'bad')), ' ',
+    user.state === 'not_removed' && (user.is_expired_unconfirmed ? tag('Not confirmed', 'neutral') : tag('Not removed', 'bad')), ' ',
     withLocalTimes(user.text)));
   return [...lines(false), Boolean(folded) && h('details', {}, h('summary', {}, folded), ...lines(true))];
 }

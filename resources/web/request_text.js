@@ -47,7 +47,7 @@ export function sentenceParts(request, markSecret) {
 export const hasFailedRollout = (request) => request.summary.tags.some(({code}) => code === 'rollout_failed');
 
 /** @type {Record<string, Tone | undefined>} */
-const tones = {pending: 'plain', approved: 'accent', executed: 'good', failed: 'bad', rejected: 'bad'};
+const tones = {pending: 'neutral', approved: 'accent', executed: 'good', failed: 'bad', rejected: 'bad'};
 
 /**
  * @param {AccessRequest} request
@@ -56,7 +56,7 @@ const tones = {pending: 'plain', approved: 'accent', executed: 'good', failed: '
 function toneOf(request) {
   if (request.outcome === 'unknown' || request.rollout_failure) return 'bad';
   if (request.undo) return 'muted';
-  if (isUnchecked(request) || request.status === 'executed' && isSetUnfinished(request)) return 'plain';
+  if (isUnchecked(request) || request.status === 'executed' && isSetUnfinished(request)) return 'neutral';
   return isReadyToReveal(request) ? 'accent' : tones[request.status] ?? 'muted';
 }
 
@@ -78,8 +78,8 @@ export function statusTag(request) {
   if (request.status === 'pending' || request.undo) return false;
   if (accessLeft(request)) return accessTag(request);
   // In a set, reserve red for the members that failed. An unreviewed emergency has its own tag.
-  const isPlain = hasFailedRollout(request) || request.set && request.status === 'executed' && reviewText(request);
-  return tag(isReadyToReveal(request) ? 'ready to reveal' : statusName(request.status), isPlain ? 'plain' : resultTone(request));
+  const isNeutral = hasFailedRollout(request) || request.set && request.status === 'executed' && reviewText(request);
+  return tag(isReadyToReveal(request) ? 'ready to reveal' : statusName(request.status), isNeutral ? 'neutral' : resultTone(request));
 }
 
 /** @param {AccessRequest} request */
@@ -91,7 +91,7 @@ export function productionTag(request) {
 const levels = {warning: 'warning', danger: 'bad'};
 
 /** @param {string} level The level of a tag, warning or concern. */
-export const levelTone = (level) => levels[level] ?? 'plain';
+export const levelTone = (level) => levels[level] ?? 'neutral';
 
 /** @param {Tag} apiTag */
 const rankOf = ({level}) => ['warning', 'danger'].indexOf(level);

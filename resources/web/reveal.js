@@ -56,7 +56,7 @@ const selectionsOf = (wraps) => [...new Set(wraps.map((wrap) => wrap.request_id)
   .map((id) => ({id, keys: wraps.filter((wrap) => wrap.request_id === id).map((wrap) => wrap.key_name ?? '')}));
 
 /**
- * Returns a value's name in a file. The plain values of a set all have the same key, so each is named after the last part of its secret's path.
+ * Returns a value's name in a file. The single values of a set all have the same key, so each is named after the last part of its secret's path.
  * @param {Wrap} wrap
  * @param {AccessRequest} [member] Only for a set.
  */

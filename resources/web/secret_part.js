@@ -7,10 +7,10 @@ import {lockedSecretText} from './locked.js';
 import {bodyOf, keysToCheck, targetOf} from './new_page.js';
 import {follow} from './notices.js';
 import {nowhere} from './place_fields.js';
-import {keyModeOf} from './plain_values.js';
 import {previewer} from './preview.js';
 import {progressText, warningRemarks} from './request_text.js';
 import {addressOf} from './router.js';
+import {keyModeOf} from './single_values.js';
 import {isValueRefusal, problemsIn} from './value_checks.js';
 import {typesWithValueKey, visible} from './words.js';
 
@@ -58,7 +58,7 @@ export function secretPart({secret_name: secretName, location: where, project_na
     keys.show(found, keyModeOf(where.provider_type, found));
     demand = found?.justification_hint ?? demand;
     changed();
-    // If the secret has exactly one key, prefill it. A plain value's key is implied instead, except for malformed JSON, which the user must
+    // If the secret has exactly one key, prefill it. A single value's key is implied instead, except for malformed JSON, which the user must
     // explicitly choose to replace.
     if (hasBegun || found?.secret_keys.length !== 1 || keys.peek().length > 0 || found.secret_form !== 'keys') return;
     hasBegun = true;

@@ -12,7 +12,7 @@ const maxOffered = 6;
  * True if the text has no store, mount or percent-encoding, so it makes no difference whether we read it as a name or as a path.
  * @param {string} text
  */
-const isPlainPath = (text) => !/:|\/\/|%[0-9a-f]{2}/i.test(text);
+const isBarePath = (text) => !/:|\/\/|%[0-9a-f]{2}/i.test(text);
 
 /**
  * @param {Omit<ResolvedSecret, 'state'>} secret
@@ -86,11 +86,11 @@ export function secretPicker(ref, {chosen, typeFound, edited}) {
     /** @type {ResolvedSecret | undefined} */
     const secret = await get('secret-names', {secret_name: typed}).catch((error) => {
       if (!(error instanceof Problem) || !['not_found', 'invalid_target', 'cluster_ambiguous'].includes(error.code)) throw error;
-      // An unresolved plain path isn't an error, because the user can choose its store below.
-      if (!isPlainPath(typed)) throw new Slip(input, error.message);
+      // An unresolved bare path isn't an error, because the user can choose its store below.
+      if (!isBarePath(typed)) throw new Slip(input, error.message);
     });
     if (!secret || typed !== input.value.trim()) return;
-    // If an unknown secret was typed as a plain path, only set the store type. Submitting finds the store by the same rules.
+    // If an unknown secret was typed as a bare path, only set the store type. Submitting finds the store by the same rules.
     if (secret.state !== 'present' && secret.location.effective_ref === typed) typeFound(secret.location.provider_type);
     else choose(knownSecretOf(secret));
     if (secret.state === 'missing') {
@@ -124,7 +124,7 @@ export function secretPicker(ref, {chosen, typeFound, edited}) {
     async chooseTyped() {
       const typed = input.value.trim();
       if (!typed) return;
-      const same = maySearch && isPlainPath(typed) ? (await find({ref_prefix: typed})).items.filter((secret) => secret.secret_ref === typed) : [];
+      const same = maySearch && isBarePath(typed) ? (await find({ref_prefix: typed})).items.filter((secret) => secret.secret_ref === typed) : [];
       if (same.length !== 1) await resolve(typed);
       else if (typed === input.value.trim()) choose(same[0]);
     },

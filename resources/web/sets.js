@@ -29,7 +29,7 @@ export const isSetOpen = ({status}) => status === 'pending' || status === 'appro
 export const hasSetFailed = (set) => Boolean(set.status_text);
 
 /** @type {Record<string, Tone | undefined>} */
-const tones = {pending: 'plain', approved: 'accent', executed: 'good', rejected: 'bad'};
+const tones = {pending: 'neutral', approved: 'accent', executed: 'good', rejected: 'bad'};
 
 /**
  * @param {RequestSet} set
@@ -57,8 +57,8 @@ export const setProgressText = (set, members) =>
 export function setStatusTag(set, members) {
   if (set.status_text) return tag(set.status_text, 'bad');
   // A failed rollout and an open review have their own red tags.
-  const isPlain = set.status !== 'rejected' && members.some((each) => hasFailedRollout(each) || reviewText(each));
-  return set.status !== 'pending' && tag(statusName(set.status), isPlain ? 'plain' : setTone(set, members));
+  const isNeutral = set.status !== 'rejected' && members.some((each) => hasFailedRollout(each) || reviewText(each));
+  return set.status !== 'pending' && tag(statusName(set.status), isNeutral ? 'neutral' : setTone(set, members));
 }
 
 /**

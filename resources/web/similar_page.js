@@ -30,7 +30,7 @@ export function similarPage() {
   let isClosed = false;
   let lastLoad = 0;
   const title = heading('Similar requests');
-  const statusLine = h('p', {class: 'note plain', role: 'status'});
+  const statusLine = h('p', {class: 'note neutral', role: 'status'});
   const fault = faultLine();
   const [decided, different, similar] = ['Decided', 'To review individually', 'Similar'].map(section);
   const body = h('div', {class: 'request'}, statusLine, fault, different.element, decided.element, similar.element);
@@ -56,7 +56,7 @@ export function similarPage() {
     const failed = done.filter(({status}) => status === 'failed').length;
     const counts = [votes.approve.length > 0 && `approved ${counted(votes.approve.length, 'request')}`,
       votes.reject.length > 0 && `rejected ${counted(votes.reject.length, 'request')}`].filter(Boolean).join(' and ');
-    statusLine.className = `note ${failed > 0 ? 'bad' : 'plain'}`;
+    statusLine.className = `note ${failed > 0 ? 'bad' : 'neutral'}`;
     if (counts) setText(statusLine, `You ${counts}${failed > 0 ? `, but ${failed} failed` : ''}.`);
     else setText(statusLine, members.length === 0 ? 'No similar requests are waiting for your decision.' : '');
   }

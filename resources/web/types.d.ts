@@ -1,7 +1,7 @@
 // Types shared by the modules. API objects only declare the fields that the pages use.
 
 type Child = Node | string | false | null | undefined;
-type Tone = 'plain' | 'accent' | 'good' | 'warning' | 'bad' | 'muted';
+type Tone = 'neutral' | 'accent' | 'good' | 'warning' | 'bad' | 'muted';
 type KeyMode = 'keys' | 'implied' | 'single';
 type DecisionAction = 'approve' | 'reject' | 'withdraw' | 'emergency' | 'review';
 type View = 'waiting' | 'emergency' | 'mine' | 'decided';

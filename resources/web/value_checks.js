@@ -47,9 +47,9 @@ export function problemsIn(error, keys, secret) {
   return error.errors.flatMap(({pointer, detail}) => {
     const key = keyAt(pointer) ?? keys[0].key;
     const sent = keys.find((each) => each.key === key);
-    // Don't label a plain value with its key, which the user never typed.
-    const isPlain = keys.length === 1 && key === valueKey;
-    return sent?.value === '' ? [] : [{label: [secret, !isPlain && visible(key)].filter(Boolean).join(' ') || 'Value', text: detail, input: sent?.input}];
+    // Don't label a single value with its key, which the user never typed.
+    const isSingle = keys.length === 1 && key === valueKey;
+    return sent?.value === '' ? [] : [{label: [secret, !isSingle && visible(key)].filter(Boolean).join(' ') || 'Value', text: detail, input: sent?.input}];
   });
 }
 

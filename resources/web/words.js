@@ -17,7 +17,7 @@ export const databaseUserType = 'vault-db';
 /** The store types in which the key “value” is the whole content of a secret. */
 export const typesWithValueKey = ['azure-kv', 'gcp-sm', 'aws-params'];
 export const valueKey = 'value';
-/** The store type in which a change that names no key sets the plain value. */
+/** The store type in which a change that names no key sets a single value. */
 export const parameterType = 'aws-params';
 
 /**

@@ -317,17 +317,17 @@ private Q_SLOTS:
         person.see(u"You entered a value for “PIN”."_s);
     }
 
-    void parameterChangeWithoutKeySetsPlainValue()
+    void parameterChangeWithoutKeySetsSingleValue()
     {
         const QStringList valueKey{u"value"_s};
         test::PlayedStore store(
             broker(), u"app"_s,
-            {{u"/app/PLAIN"_s, {.keys = valueKey, .form = u"text"_s}},
+            {{u"/app/TITLE"_s, {.keys = valueKey, .form = u"text"_s}},
              {u"/app/JSON"_s, {.keys = {u"USER"_s}}},
              {u"/app/BROKEN"_s,
               {.keys = valueKey, .form = u"text"_s, .jsonError = u"unexpected end"_s}}},
             u"aws-params"_s);
-        test::Visitor &person = openParameterForm(store, u"/app/PLAIN"_s);
+        test::Visitor &person = openParameterForm(store, u"/app/TITLE"_s);
         person.see(u"In AWS Parameter Store · app"_s);
         person.expect(u"all('[name=key], .tools button, .key-offers button').length === 0"_s);
         person.miss(u"will fail"_s);
@@ -341,7 +341,7 @@ private Q_SLOTS:
 
         person.open(m_fixture->directUrl +
                     u"/new?justification=j&action=rotate&key=PASSWORD&secret="_s +
-                    store.idOf(u"/app/PLAIN"_s));
+                    store.idOf(u"/app/TITLE"_s));
         // The form is shown before the linked secret has loaded.
         person.see(u"In AWS Parameter Store · app"_s);
         person.press(u"Create request"_s);

@@ -163,10 +163,10 @@ private Q_SLOTS:
             u"document.activeElement.value === 'changeme' && String(posts) === 'check,check'"_s);
     }
 
-    void plainValuesOfParametersFormASet()
+    void singleValuesOfParametersFormASet()
     {
-        const test::PlayedStore::Secret plain{.keys = {u"value"_s}, .form = u"text"_s};
-        test::PlayedStore store(broker(), u"ssm"_s, {{u"/ssm/a"_s, plain}, {u"/ssm/b"_s, plain}},
+        const test::PlayedStore::Secret value{.keys = {u"value"_s}, .form = u"text"_s};
+        test::PlayedStore store(broker(), u"ssm"_s, {{u"/ssm/a"_s, value}, {u"/ssm/b"_s, value}},
                                 u"aws-params"_s);
         test::Visitor &person = visit(
             u"/new?secret=%1&secret=%2"_s.arg(store.idOf(u"/ssm/a"_s), store.idOf(u"/ssm/b"_s)),

@@ -1,4 +1,4 @@
-// Secrets that hold one plain value instead of keys, such as most parameters.
+// Secrets that hold a single value instead of keys, such as most parameters.
 import {h} from './dom.js';
 import {Cancelled, ask} from './forms.js';
 import {keySummary} from './key_changes.js';
@@ -8,7 +8,7 @@ import {parameterType, valueKey} from './words.js';
 /**
  * Returns how to interpret a change that names no key:
  * - `single`: the secret holds one value, so no other key is possible.
- * - `implied`: it means the plain value, although keys are possible too.
+ * - `implied`: it means a single value, although keys are possible too.
  * - `keys`: it is invalid, so the user must name a key.
  * @param {string} provider
  * @param {RequestPreview} [preview]
