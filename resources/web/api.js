@@ -220,6 +220,14 @@ export function getWithApprovers(id) {
 }
 
 /**
+ * Like `get`, but lets the server hold the call while it waits for agents.
+ * @param {string} path
+ * @param {Record<string, string>} query
+ * @param {number} seconds The longest wait.
+ */
+export const getWhenReady = (path, query, seconds) => callSignedIn(`${path}?${new URLSearchParams(query)}`, {prefer: `wait=${seconds}`});
+
+/**
  * Fetches the first items of a list. This can take several pages, because the server ends a page early once a search has scanned many rows.
  * @param {string} path
  * @param {Record<string, string>} query

@@ -137,6 +137,8 @@ export async function decide(action, ids, {isAlone = false, note} = {}) {
     const selected = view.selected();
     if (selected.length === 0) throw new Error('Select at least one request.');
     if (textField?.missing && !text.value.trim()) throw new Slip(text, textField.missing);
+    // The error appears at the end of the dialog, and scrolls there.
+    if (!view.checkValuesSeen()) throw new Error('Nothing was submitted, because some values were out of view. Review them above, then confirm again.');
     const sent = selected.map(({id}) => id);
     ++round;
     view.element.setAttribute('inert', '');
@@ -156,6 +158,7 @@ export async function decide(action, ids, {isAlone = false, note} = {}) {
   show(first, token);
   const closed = ask({...words, submit: label(1), fields: [note && h('p', {}, note), view.element, entry], action: send});
   drawButton();
+  view.element.closest('.fields')?.addEventListener('scroll', view.checkValuesSeen);
   await closed;
   // The page lists what was decided together, so those requests only get a notice if they fail.
   if (action !== 'review') for (const request of decided) follow(request, !isSingle);

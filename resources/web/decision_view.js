@@ -40,6 +40,7 @@ export function decisionView(action, isSingle, changed) {
   let shown;
   /** @type {Map<string, ReturnType<typeof listItem>>} By request ID. */
   const rows = new Map();
+  let hasSeenValues = false;
   const top = h('div', {class: 'remarks'});
   const concerns = h('div', {'class': 'remarks', 'aria-live': 'polite'});
   const details = h('dl', {class: 'decision-details'});
@@ -94,17 +95,29 @@ export function decisionView(action, isSingle, changed) {
     const [worst] = shown.items;
     const own = concernsOf(worst).filter((each) => each.subject && each.level !== 'info');
     return own.length > 0 && !own.includes(shown.concerns[0]) &&
-      h('p', {class: 'worst'}, 'Check first: ', h('strong', {}, secretText(worst.request)), ...memberLine(worst.request, requests()));
+      h('p', {class: 'worst'}, 'Check first: ', h('strong', {}, secretText(worst.request)), ...memberLine(worst.request, requests(), {withValues: false}));
+  }
+
+  /** True if the last plain value has been in view, and so the user can't have missed that there are more. */
+  function checkValuesSeen() {
+    const last = [...list.querySelectorAll('.plain-value')].pop();
+    const scroller = element.closest('.fields');
+    if (!last || !scroller) return true;
+    const pinnedTop = scroller.querySelector('.pinned')?.getBoundingClientRect().top ?? Infinity;
+    hasSeenValues = hasSeenValues || last.getBoundingClientRect().bottom <= Math.min(scroller.getBoundingClientRect().bottom, pinnedTop);
+    return hasSeenValues;
   }
 
   return {
     element,
+    checkValuesSeen,
     selected: () => selected().map(({request}) => request),
     /** @param {DecisionPreview} preview */
     draw(preview) {
       const hasChanged = preview.token !== shown?.token;
       const [{request}] = preview.items;
       shown = preview;
+      if (hasChanged) hasSeenValues = false;
       if (isSingle) update(top, subjectLine(request));
       else update(top, h('p', {}, visible(preview.sentence), ...levelTags(sharedTags(requests())).flatMap((each) => [' ', each])), worstLine());
       update(concerns, ...preview.concerns.map(concernRemark));

@@ -16,13 +16,20 @@ export function keyTone({state, is_suspicious: isSuspicious}) {
 }
 
 /**
- * Returns the tag and note that follow a key's name. A key that is simply present for reading gets no tag.
+ * Shows a plain value, or a change to one, exactly as the server has formatted it.
+ * @param {string} text
+ */
+export const plainValue = (text) => h('code', {class: 'plain-value'}, text);
+
+/**
+ * Returns the tag or plain values that follow a key's name, and its note. A key that is simply present for reading gets no tag.
  * @param {KeyChange} [change]
  * @returns {Child[]}
  */
 export function keyState(change) {
   if (!change) return [];
-  const state = change.state !== 'present' && tag(change.state === 'absent' ? 'not in the secret' : change.state, keyTone(change));
+  const state = change.value_text ? plainValue(change.value_text)
+    : change.state !== 'present' && tag(change.state === 'absent' ? 'not in the secret' : change.state, keyTone(change));
   const note = change.note && (change.is_suspicious ? h('strong', {class: `hint ${keyTone(change)}`}, visible(change.note))
     : h('span', {class: 'hint'}, visible(change.note)));
   return [' ', state, ' ', note];

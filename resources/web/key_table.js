@@ -45,13 +45,13 @@ function keyRow(request, key, change, source) {
   const marks = findingMarks(request, key);
   return h('tr', {class: change?.is_suspicious ? `suspicious ${keyTone(change)}` : problemsOf(request, key).length > 0 && 'problem warning'},
     h('th', {scope: 'row'}, h('code', {}, visible(key))),
-    h('td', {}, request.removed_keys?.includes(key) && change?.state !== 'removed' && h('strong', {}, 'remove'),
+    h('td', {}, request.removed_keys?.includes(key) && change?.state !== 'removed' && !change?.value_text && h('strong', {}, 'remove'),
       ...keyState(change && {...change, note}), ...marks, source && h('span', {class: 'hint'}, note || marks.length > 0 ? ' · ' : ' ', source)),
     h('td', {class: 'hint'}, setAt && h('time', {datetime: setAt, title: `Last set by a request on ${exact(setAt)}`}, `last set ${ago(setAt)}`)));
 }
 
 /**
- * Builds the table. Suspicious keys and value problems come first, because a long table scrolls.
+ * Builds the table. Suspicious keys and value problems come first, because a long table scrolls. The summary names the unchanged keys.
  * @param {AccessRequest} request
  */
 export function keyTable(request) {
@@ -59,7 +59,8 @@ export function keyTable(request) {
   const generated = new Map(Object.entries(request.generated_values ?? {}));
   const changes = new Map(request.key_changes?.keys.map((each) => [each.key_name, each]));
   const isSuspicious = (/** @type {string} */ key) => Boolean(changes.get(key)?.is_suspicious) || problemsOf(request, key).length > 0;
-  const rows = [...request.target_keys].sort((one, other) => Number(isSuspicious(other)) - Number(isSuspicious(one))).map((key) => {
+  const shown = request.target_keys.filter((key) => isSuspicious(key) || !changes.get(key)?.is_unchanged);
+  const rows = shown.sort((one, other) => Number(isSuspicious(other)) - Number(isSuspicious(one))).map((key) => {
     const random = generated.get(key);
     return keyRow(request, key, changes.get(key), random ? `random, ${randomText(random)}` : askedHint(request, key));
   });

@@ -1,6 +1,7 @@
 // Starts the pages: the sign-in, the frame around every page, and the live updates.
 import {accountPage} from './account_page.js';
 import {showLinkPage} from './asked_values.js';
+import {comparisonPage} from './comparison_page.js';
 import {button, fill, h, part} from './dom.js';
 import {severalDraft} from './drafts.js';
 import {changesUnheard} from './event_effects.js';
@@ -34,6 +35,7 @@ function pageAt(path) {
   const query = new URLSearchParams(location.search);
   if (path === 'new') return severalDraft().secrets.size > 1 ? severalPage() : newPage();
   if (path.startsWith('requests/')) return requestPage(path.slice('requests/'.length));
+  if (path === 'secrets' && query.get('view') === 'compare') return comparisonPage();
   if (path === 'secrets') return query.get('view') === 'known-values' ? knownValuesPage() : secretsPage();
   if (path.startsWith('secrets/')) return secretPage(path.slice('secrets/'.length));
   if (query.get('view') === 'account') return accountPage();

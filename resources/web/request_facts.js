@@ -2,12 +2,12 @@
 import {accessTag, accessText} from './access.js';
 import {undoText} from './change_text.js';
 import {h, tag} from './dom.js';
-import {keyState} from './key_changes.js';
+import {keyState, keySummary} from './key_changes.js';
 import {askedHint} from './key_table.js';
 import {prose} from './links.js';
 import {laterTag, levelTags, productionTag, sentenceParts, withLocalTimes} from './request_text.js';
 import {ago, exact, planned, timeLeft} from './time.js';
-import {findingMarks} from './value_checks.js';
+import {findingMarks, problemsOf} from './value_checks.js';
 import {nameText, personText, storeText, typesWithValueKey, valueKey, visible} from './words.js';
 
 /**
@@ -82,20 +82,30 @@ export function earlierComments({correction, colleague_comments: shownAbove = []
 }
 
 /**
- * Shows the request's keys on one line. Similar requests mostly replace keys, so only sets show the “replaced” tag.
+ * Shows the request's keys on one line, and then each key with plain values on its own. Similar requests mostly replace keys, so only sets show the
+ * “replaced” tag.
  * @param {AccessRequest} request
+ * @param {boolean} withValues
  */
-function shortKeys(request) {
+function shortKeys(request, withValues) {
   const generated = Object.keys(request.generated_values ?? {});
   const isSingle = typesWithValueKey.includes(request.location.provider_type) && request.target_keys.join() === valueKey;
-  return request.target_keys.map((key) => {
-    const change = request.key_changes?.keys.find((each) => each.key_name === key);
-    const showsState = change && (request.set || change.state !== 'replaced');
-    return h('span', {class: 'key'}, ' ', !isSingle && h('code', {}, visible(key)),
-      request.removed_keys?.includes(key) && change?.state !== 'removed' && h('strong', {}, ' remove'),
-      ...showsState ? keyState({...change, note: change.is_suspicious ? change.note : undefined}) : [], ...findingMarks(request, key),
-      h('span', {class: 'hint'}, generated.includes(key) ? ' random' : ` ${askedHint(request, key) ?? ''}`));
-  });
+  const changes = new Map(request.key_changes?.keys.map((each) => [each.key_name, each]));
+  const valuesOf = (/** @type {string} */ key) => withValues ? changes.get(key)?.value_text : undefined;
+  const shown = request.target_keys.filter((key) => !changes.get(key)?.is_unchanged || problemsOf(request, key).length > 0);
+
+  /** @param {string} key */
+  function item(key) {
+    const change = changes.get(key);
+    const showsState = change && (request.set || change.state !== 'replaced' || valuesOf(key));
+    return h('span', {class: valuesOf(key) ? 'key own-line' : 'key'}, ' ', !isSingle && h('code', {}, visible(key)),
+      request.removed_keys?.includes(key) && change?.state !== 'removed' && !valuesOf(key) && h('strong', {}, ' remove'),
+      ...showsState ? keyState({...change, value_text: valuesOf(key), note: change.is_suspicious ? change.note : undefined}) : [],
+      ...findingMarks(request, key), h('span', {class: 'hint'}, generated.includes(key) ? ' random' : ` ${askedHint(request, key) ?? ''}`));
+  }
+
+  const summary = withValues && shown.length < request.target_keys.length && h('span', {class: 'hint own-line'}, keySummary(request.key_changes));
+  return {inline: shown.filter((key) => !valuesOf(key)).map(item), below: [...shown.filter(valuesOf).map(item), summary]};
 }
 
 /**
@@ -109,12 +119,14 @@ export const sharedTags = (all) => all[0].summary.tags.filter(({text, level}) =>
  * Returns what follows a secret's name in a list of requests that are decided together: its keys, and tags for whatever needs a closer look.
  * @param {AccessRequest} request
  * @param {AccessRequest[]} all The requests in that list.
+ * @param {{withValues?: boolean}} how Only leave plain values out if the list itself shows them.
  */
-export function memberLine(request, all) {
+export function memberLine(request, all, {withValues = true} = {}) {
   // Omit redundant tags. Those that all requests have are shown above the list, and the keys show what is wrong with their values.
   const shared = sharedTags(all).map(({text}) => text);
   const tags = request.summary.tags.filter(({text, code, level}) => level !== 'info' && code !== 'value_problem' && !shared.includes(text));
-  return [...shortKeys(request), ...levelTags(tags).map((each) => h('span', {}, ' ', each))];
+  const {inline, below} = shortKeys(request, withValues);
+  return [...inline, ...levelTags(tags).map((each) => h('span', {}, ' ', each)), ...below];
 }
 
 /** @param {AccessRequest} request */

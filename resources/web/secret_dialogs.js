@@ -12,14 +12,16 @@ import {visible} from './words.js';
  * @param {SecretDetails} secret
  */
 export async function rotate(secret) {
-  const ticks = secret.keys.map(({name}) => h('input', {type: 'checkbox', value: name, checked: secret.keys.length === 1}));
+  const ticks = secret.keys.map(({name, value_text: plainText}) =>
+    h('input', {type: 'checkbox', value: name, checked: secret.keys.length === 1 && !plainText, disabled: Boolean(plainText)}));
   const chosen = () => ticks.filter((tick) => tick.checked).map((tick) => ['key', tick.value]);
   const fields =
     [h('p', {}, 'Once approved, random values will be written to the store. They will not be updated in any database or other system.'),
     ticks.length === 0 ? h('p', {}, 'This secret has no known keys. Enter the key names in the next step.')
-      : h('fieldset', {}, h('legend', {}, 'Keys'), ...ticks.map((tick) => h('label', {class: 'choice'}, tick, h('code', {}, visible(tick.value)))))];
+      : h('fieldset', {}, h('legend', {}, 'Keys'), ...ticks.map((tick) => h('label', {class: 'choice'}, tick, h('code', {}, visible(tick.value)),
+        tick.disabled && h('span', {class: 'hint'}, 'plain, so it can\'t be random'))))];
   const isChosen = await ask({title: 'Rotate keys', submit: 'Continue', fields, action: () => {
-    if (ticks.length > 0 && chosen().length === 0) throw new Slip(ticks[0], 'Choose at least one key.');
+    if (ticks.length > 0 && chosen().length === 0) throw new Slip(ticks.find((tick) => !tick.disabled) ?? ticks[0], 'Choose at least one key.');
     if (chosen().length > maxKeys) throw new Error(`Too many keys (${chosen().length}). The limit is ${maxKeys} per request.`);
   }});
   if (isChosen) await navigate(`new?${new URLSearchParams([['secret', secret.id], ['action', 'rotate'], ...chosen()])}`);

@@ -1,8 +1,9 @@
-// The page for one secret: its keys, who must approve, its open requests, its history and its location. It never shows values.
+// The page for one secret: its keys, who must approve, its open requests, its history and its location. The only values it shows are plain ones.
 import {get, isProblem, poster} from './api.js';
 import {requestDelete} from './delete_dialog.js';
 import {button, fill, h, heading, setText, tag, update} from './dom.js';
 import {faultLine, runner} from './forms.js';
+import {plainValue} from './key_changes.js';
 import {lockedSecretText, lockedTag} from './locked.js';
 import {maxListSize, row, section, withSummary} from './request_rows.js';
 import {fact} from './request_facts.js';
@@ -10,7 +11,7 @@ import {withLocalTimes} from './request_text.js';
 import {addressOf, reloadPage, reloadSoon} from './router.js';
 import {rotate, setDue, switchWatch} from './secret_dialogs.js';
 import {secretHistory} from './secret_history.js';
-import {environmentText, secretTags} from './secret_text.js';
+import {comparisonPath, environmentText, secretTags} from './secret_text.js';
 import {holds, me} from './session.js';
 import {ago, exact} from './time.js';
 import {setTitle} from './title.js';
@@ -76,12 +77,12 @@ const isDatabaseRole = (secret) => secret.location.provider_type === databaseUse
  * @param {SecretDetails} secret
  * @param {SecretDetails['keys'][number]} key
  */
-function keyItem(secret, {name, last_set_at: time}) {
+function keyItem(secret, {name, last_set_at: time, value, value_text: text}) {
   const link = (/** @type {string} */ verb) => takesRequests(secret) && !isDatabaseRole(secret) && h('a', {'class': 'button quiet',
     'data-key': `${verb} ${name}`, 'aria-label': `${verb} ${visible(name)}`,
     'href': addressOf(`new?${new URLSearchParams({secret: secret.id, action: verb.toLowerCase(), key: name})}`)}, verb);
-  return h('li', {}, h('span', {}, h('code', {}, visible(name)), time && h('span', {class: 'hint', title: exact(time)}, ` set ${ago(time)}`)),
-    link('Change'), link('Read'));
+  return h('li', {}, h('span', {}, h('code', {}, visible(name)), time && h('span', {class: 'hint', title: exact(time)}, ` set ${ago(time)}`),
+    text && h('span', {class: value ? 'current' : 'current hint'}, value ? plainValue(text) : text)), link('Change'), link('Read'));
 }
 
 /**
@@ -118,7 +119,10 @@ export function secretPage(id) {
       showsAllKeys = !showsAllKeys;
       drawKeys();
     };
-    update(keyCard, h('h2', {}, 'Keys'), shown.length > 0 && h('ul', {class: 'secret-keys'}, ...shown.map((key) => keyItem(secret, key))),
+    const compare = !isDatabaseRole(secret) &&
+      h('a', {'href': addressOf(comparisonPath({left: secret.secret_name})), 'data-key': 'compare'}, 'Compare');
+    update(keyCard, h('div', {class: 'title keys-title'}, h('h2', {}, 'Keys'), compare),
+      shown.length > 0 && h('ul', {class: 'secret-keys'}, ...shown.map((key) => keyItem(secret, key))),
       // If the user can undo a deletion, `keys_text` explains how to do that with sbctl.
       h('p', {class: 'hint'}, withLocalTimes(secret.delete_request_id && secret.deleted_text || secret.keys_text)),
       secret.keys.length > fewKeys && button(showsAllKeys ? 'Show fewer keys' : `Show all ${counted(secret.keys.length, 'key')}`, toggle, {class: 'quiet'}),

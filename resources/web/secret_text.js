@@ -12,3 +12,6 @@ export const environmentText = (secret) => visible([secret.project_name, secret.
 
 /** @param {{tags?: Tag[]}} secret */
 export const secretTags = ({tags = []}) => levelTags(tags);
+
+/** @param {{left?: string, right?: string}} sides The names of secrets or folders. */
+export const comparisonPath = (sides) => `secrets?${new URLSearchParams({view: 'compare', ...sides})}`;

@@ -5,7 +5,7 @@ import {choices, field, verbatim} from './forms.js';
 import {knownValuesPath, mayReadKnownValues} from './known_values_page.js';
 import {maxListSize} from './request_rows.js';
 import {addressOf, reloadPage} from './router.js';
-import {environmentText, secretTags} from './secret_text.js';
+import {comparisonPath, environmentText, secretTags} from './secret_text.js';
 import {holds} from './session.js';
 import {ago, atLeastAgo} from './time.js';
 import {counted, storeText, visible} from './words.js';
@@ -76,7 +76,8 @@ async function storeWarnings() {
 /** @returns {Page} */
 export function secretsPage() {
   const title = 'Secrets';
-  const top = h('div', {class: 'title wide'}, heading(title), mayReadKnownValues() && h('a', {href: addressOf(knownValuesPath)}, 'Known values'));
+  const top = h('div', {class: 'title wide'}, heading(title), holds('secret.list') && h('a', {href: addressOf(comparisonPath({}))}, 'Compare'),
+    mayReadKnownValues() && h('a', {href: addressOf(knownValuesPath)}, 'Known values'));
   if (!holds('secret.list')) {
     return {title,
       content: [top, h('p', {class: 'empty'}, 'You do not have permission to list secrets. Ask an administrator for a role.')]};

@@ -154,6 +154,9 @@ interface KeyChange {
   is_suspicious: boolean;
   last_set_at?: string;
   note?: string;
+  /** For a plain key, such as `3000 → 5000`. */
+  value_text?: string;
+  is_unchanged?: boolean;
 }
 
 interface KeyChanges {
@@ -380,6 +383,8 @@ interface KnownValue {
 interface UndoPreview {
   warnings: string[];
   overwrite_newer?: boolean;
+  /** The text of the warning `exposes_hidden_value`. */
+  exposure_text?: string;
 }
 
 interface SecretDetails {
@@ -391,7 +396,8 @@ interface SecretDetails {
   environment_type?: string;
   state: string;
   version?: string;
-  keys: {name: string; last_set_at?: string}[];
+  /** For a plain key without a `value`, `value_text` says why there is none. */
+  keys: {name: string; last_set_at?: string; value?: object; value_text?: string}[];
   keys_text: string;
   deleted_text?: string;
   delete_request_id?: string;
@@ -404,6 +410,7 @@ interface SecretDetails {
   changed_outside_at?: string;
   outside_changes: boolean;
   tags?: Tag[];
+  siblings?: string[];
   watch_note?: string;
   history_note?: string;
   change_approval_text: string;
@@ -411,6 +418,29 @@ interface SecretDetails {
   may_request: boolean;
   may_edit: boolean;
   is_locked: boolean;
+}
+
+interface ComparedKey {
+  state: string;
+  text: string;
+}
+
+interface ComparisonRow {
+  label: string;
+  outcome: string;
+  left: ComparedKey;
+  right: ComparedKey;
+}
+
+/** shared/api/comparison.h describes the fields. */
+interface Comparison {
+  left: {title: string};
+  right: {title: string};
+  rows: ComparisonRow[];
+  summary_text: string;
+  notes: string[];
+  is_refreshing: boolean;
+  progress_text?: string;
 }
 
 /** The parts of a teammate's change that are needed to undo it. */
@@ -440,6 +470,8 @@ interface RequestPreview extends Warned {
   /** The keys that someone else has changed since the user last revealed or changed them, and a sentence about that. */
   outdated_keys?: string[];
   outdated_text?: string;
+  /** Says who will see the values of the plain keys. */
+  plain_text?: string;
   approval_text?: string;
   is_production: boolean;
   is_locked: boolean;

@@ -1,6 +1,6 @@
 // The dialogs for requesting an undo, which reverts the keys of an executed change or set, or restores a deleted secret.
 import {Problem, get, poster} from './api.js';
-import {restoreEffect, undoEffect} from './change_text.js';
+import {restoreEffect, secrecyText, undoEffect} from './change_text.js';
 import {button, h, setText} from './dom.js';
 import {Slip, ask, closeDialogs, faultLine, field, messageOf, pinnedField, reasonHint} from './forms.js';
 import {laterField} from './later_field.js';
@@ -14,9 +14,11 @@ import {counted, visible} from './words.js';
 
 const changedSince = 'Someone has changed the secret since then. The undo may overwrite newer values for these keys.';
 
-/** @param {string[]} warnings */
-const undoWarnings = (warnings) => warnings.filter((code) => code !== 'restores_secret')
-  .map((code) => h('p', {class: 'remark bad'}, code === 'changed_since' ? changedSince : `Warning: ${code}`));
+/** @param {UndoPreview} preview */
+function undoWarnings({warnings, exposure_text: exposure = ''}) {
+  const texts = new Map([['changed_since', changedSince], ['exposes_hidden_value', visible(exposure)]]);
+  return warnings.filter((code) => code !== 'restores_secret').map((code) => h('p', {class: 'remark bad'}, texts.get(code) || `Warning: ${code}`));
+}
 
 /**
  * @param {AccessRequest} request The change to undo, or an earlier undo to repeat.
@@ -26,7 +28,7 @@ async function askForUndo(request, isAgain) {
   const path = `requests/${isAgain ? request.undoes_id : request.id}/undo`;
   const corrects = isAgain && request.may_correct ? request.id : undefined;
   /** @type {UndoPreview & {refusal?: string}} */
-  const {warnings, overwrite_newer: overwrites, refusal} = await get(path).catch((error) => ({warnings: [], refusal: messageOf(error)}));
+  const {refusal, ...preview} = await get(path).catch((error) => ({warnings: [], refusal: messageOf(error)}));
   if (refusal) {
     await ask({title: 'Cannot undo right now', submit: 'OK', fields: [h('p', {}, refusal)]});
     return;
@@ -41,14 +43,14 @@ async function askForUndo(request, isAgain) {
     h('p', {}, ...isRestore ? [] : [h('code', {}, request.target_keys.map(visible).join(', ')), ' in '],
       h('strong', {}, secretText(request)), ' ', productionTag(request)),
     h('p', {class: 'note neutral'}, isRestore ? restoreEffect : undoEffect(isAgain ? request.undone?.version_before : request.version_before),
-      ' This needs the same approvals as any other change to this secret.'),
+      secrecyText(preview.warnings), ' This needs the same approvals as any other change to this secret.'),
     isPartial && h('p', {class: 'remark warning'}, 'Only this secret will be reverted. The others in its set keep their current values.'),
-    ...undoWarnings(warnings), field('Reason', justification, reasonHint), !isRestore && later.element];
+    ...undoWarnings(preview), field('Reason', justification, reasonHint), !isRestore && later.element];
   const title = corrects ? 'Correct your request' : isPartial ? 'Undo only this secret?' : `Undo this ${isRestore ? 'deletion' : 'change'}?`;
   await ask({title, submit: corrects ? 'Submit correction' : 'Request undo', fields, action: async () => {
     try {
       const made = await post(path, {requester_id: me().id, justification: justification.value.trim(), not_before: later.read(),
-        corrects_id: corrects, overwrite_newer: overwrites});
+        corrects_id: corrects, overwrite_newer: preview.overwrite_newer});
       follow(made);
       madeId = made.id;
     } catch (error) {
@@ -155,12 +157,13 @@ export async function undoSet(members, chosen) {
   const fields = [h('p', {}, `${counted(undoable.length, 'secret')} in `, h('strong', {}, await sharedPlace(members[0])), ' ', productionTag(members[0])),
     openUndo && h('p', {class: 'remark warning'}, 'An undo has already been requested. ',
       h('a', {href: addressOf(`requests/${openUndo}`)}, 'Show undo request')),
-    h('p', {class: 'note neutral'}, 'Undoing reverts the keys to their previous values and removes any keys that the set added. No one sees the values. ' +
-      (undoable.length > 1 ? 'This creates a new set, which needs the same approvals as any other change to these secrets.'
-        : 'This needs the same approvals as any other change to this secret.')), ...leftOut,
-    h('ul', {class: 'items'}, ...undoable.map(({member, warnings}, at) => h('li', {},
+    h('p', {class: 'note neutral'}, 'Undoing reverts the keys to their previous values and removes any keys that the set added.',
+      secrecyText(undoable.flatMap(({warnings}) => warnings)),
+      undoable.length > 1 ? ' This creates a new set, which needs the same approvals as any other change to these secrets.'
+        : ' This needs the same approvals as any other change to this secret.'), ...leftOut,
+    h('ul', {class: 'items'}, ...undoable.map(({member, ...preview}, at) => h('li', {},
       h('p', {class: 'choice'}, h('span', {}, h('strong', {}, secretText(member)), ' ', h('code', {}, member.target_keys.map(visible).join(', ')))),
-      h('div', {}, ...undoWarnings(warnings), faults[at])))),
+      h('div', {}, ...undoWarnings(preview), faults[at])))),
     alternative, pinnedField('Reason', justification, reasonHint)];
   let madeId = '';
   await ask({title: 'Undo this set?', submit: `Request undo of ${counted(undoable.length, 'secret')}`, fields, async action() {

@@ -61,7 +61,7 @@ export async function confirmProblems(problems) {
   if (problems.length === 0) return;
   const isOne = new Set(problems.map(({label}) => label)).size === 1;
   const fields = [h('ul', {class: 'remarks'}, ...problems.map(({label, text}) => h('li', {class: 'remark warning'}, h('code', {}, label), ': ', text))),
-    h('p', {}, `If you continue, approvers will see ${problems.length === 1 ? 'this result' : 'these results'}, but not the ${isOne ? 'value' : 'values'}.`)];
+    h('p', {}, `If you continue, approvers will see ${problems.length === 1 ? 'this result' : 'these results'}, but never a hidden value.`)];
   const title = isOne ? 'This value may be wrong' : 'These values may be wrong';
   if (await ask({title, fields, submit: 'Send anyway', cancel: 'Go back'})) return;
   for (const {input} of problems) input?.setAttribute('aria-invalid', 'true');
