@@ -1,4 +1,5 @@
 # The company of scripts/demo, for `sbctl apply`. Any approver decides on staging. Production needs a team lead and security.
+# Both show three settings without an approval.
 roles:
   - {name: team-leads, permissions: [secret.approve, secret.list]}
   - {name: security, permissions: [secret.approve, secret.list]}
@@ -17,10 +18,14 @@ workflows:
     further_groups: [{role: security}]
     emergency_role: on-call
     max_access_seconds: 8h
+    plain_keys: [API_URL, LOG_LEVEL, TIMEOUT_MS]
     notification_channels: ["email:approvers", "email:requester"]
+  - name: staging
+    plain_keys: [API_URL, LOG_LEVEL, TIMEOUT_MS]
 
 policies:
   - {name: production, workflow: production, priority: 200, selector: {environment_type: prod}}
+  - {name: staging, workflow: staging, priority: 100, selector: {environment_type: staging}}
 
 projects:
   - name: shop

@@ -14,7 +14,7 @@ import urllib.parse
 from pathlib import Path
 
 import programs
-from harness import BIN, DEADLINE_SECONDS, SOURCE, free_port
+from harness import BIN, DEADLINE_SECONDS, SOURCE, free_port, sbctl
 
 DEMO = f"{SOURCE}/scripts/demo"
 # After any edit, a real build would replace the programs that other tests are using. So this cmake only checks the targets.
@@ -66,7 +66,7 @@ class DemoTest(programs.ProgramTest):
         """Checks that Ben's inbox has the set and the bad value that the demo announces, and that his approval writes the set."""
         set_ticket, bad_ticket = re.search(r"a set of two secrets .*\((OPS-\d+)\), and a bad value \((OPS-\d+)\)", output).groups()
         inbox = [self.sbctl_json("ben", "request", "show", request["id"]) for request in self.requests_of("ben", "--inbox")]
-        self.assertEqual(len(inbox), 9)
+        self.assertEqual(len(inbox), 10)
 
         bad = [request for request in inbox if "ends with a line break" in json.dumps(request.get("value_checks"))]
         self.assertEqual([request["target_secret_ref"] for request in bad], ["shop/prod/search"])
@@ -84,6 +84,17 @@ class DemoTest(programs.ProgramTest):
             history = self.sbctl("dora", "secret", "history", member["target_secret_ref"])
             self.assertRegex(history, rf"(?s){set_ticket}.*Set up staging")
 
+    def check_plain_settings(self, output):
+        """Checks that Ben can see the plain change and the comparison that the demo announces."""
+        ticket = re.search(r"a change to a plain setting.*\((OPS-\d+)\)", output).group(1)
+        change = next(request for request in self.requests_of("ben", "--inbox") if ticket in request["justification"])
+        keys = self.sbctl_json("ben", "request", "show", change["id"])["key_changes"]["keys"]
+        self.assertEqual({key["key_name"]: key.get("value_text") for key in keys if not key.get("is_unchanged")},
+                         {"TIMEOUT_MS": "3000 → 5000", "DB_PASSWORD": None})
+        sides = re.search(r"view=compare&left=(\S+)&right=(\S+)", output).groups()
+        compared = sbctl("compare", *sides, env=self.home_of("ben", SB_SERVER=self.url), code=1)
+        self.assertRegex(compared.stdout, r"TIMEOUT_MS\s+5000\s+3000")
+
 
 class OtherStores(DemoTest):
     """Installs the stores from PyPI."""
@@ -92,6 +103,7 @@ class OtherStores(DemoTest):
         _, output = self.start_demo("--provider", provider)
         self.log_in_everyone(output)
         self.check_set_and_bad_value(output)
+        self.check_plain_settings(output)
 
     def test_vault_inbox_has_a_set_and_a_bad_value(self):
         self.check_store("vault")
@@ -131,15 +143,15 @@ class Demo(DemoTest):
         self.assertEqual(self.sbctl_json("ada", "secret", "list", "--changed-outside")["items"], [])
 
     def check_script_for_macs(self, password):
-        def check(sbctl, typed):
-            return subprocess.run([f"{SOURCE}/scripts/check-sbctl", sbctl, self.url], input=typed + "\n", env=self.environment | FOREIGN,
+        def check(program, typed):
+            return subprocess.run([f"{SOURCE}/scripts/check-sbctl", program, self.url], input=typed + "\n", env=self.environment | FOREIGN,
                                   capture_output=True, text=True, check=False, timeout=DEADLINE_SECONDS)
 
         passed = check(f"{BIN}/sbctl", password)
         self.assertEqual(passed.returncode, 0, passed.stdout + passed.stderr)
         self.assertRegex(self.secret("shop/staging/database")["PASSWORD"], "^checked by ")
-        for sbctl, typed in (f"{BIN}/sbctl", "wrong"), ("true", password):
-            failed = check(sbctl, typed)
+        for program, typed in (f"{BIN}/sbctl", "wrong"), ("true", password):
+            failed = check(program, typed)
             self.assertEqual(failed.returncode, 1)
             self.assertIn("the check failed", failed.stderr)
         for command, error_message in ("reveal", "sbctl reveal printed 'wrong'"), ("run", "sbctl run passed 'wrong'"):
@@ -176,6 +188,7 @@ class Demo(DemoTest):
         self.assertIn("1 from team-leads, 1 from security", short_texts)
 
         self.check_set_and_bad_value(output)
+        self.check_plain_settings(output)
         waiting = {request["target_secret_ref"]: request["id"] for request in self.requests_of("ben", "--inbox")}
         self.assertIn("one letter away from", self.sbctl("ben", "request", "show", waiting["shop/staging/mail"]))
 
