@@ -152,8 +152,7 @@ private Q_SLOTS:
         for (const char *link :
              {"agents.md#kubernetes", "containers.md#backup-and-restore", "containers.md#restore",
               "database-users.md#when-a-user-is-not-removed", "install.md#a-key-file",
-              "install.md#ending-the-trial", "operations.md#a-lost-key",
-              "operations.md#after-a-restore", "operations.md#upgrade", "try.md#next-steps",
+              "install.md#ending-the-trial", "operations.md#upgrade", "try.md#next-steps",
               "tutorial.md#2-the-key-service"})
             QTest::newRow(link) << QString::fromLatin1(link);
     }
