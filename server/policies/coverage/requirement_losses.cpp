@@ -8,6 +8,8 @@
 #include <algorithm>
 #include <set>
 
+#include <QSet>
+
 namespace sb::domain {
 
 using namespace Qt::StringLiterals;
@@ -189,6 +191,16 @@ QStringList lossesOf(const Workflow &before, const Workflow &after, api::Request
     for (const RelaxedSetting &setting : relaxedSettings(before, after, type))
         losses.append(setting.loss);
     return losses;
+}
+
+QStringList addedPlainKeys(const QStringList &before, const QStringList &after)
+{
+    if (before == after)
+        return {};
+    const QSet<QString> listed(before.begin(), before.end());
+    QStringList added = after;
+    added.removeIf([&](const QString &key) { return listed.contains(key); });
+    return added;
 }
 
 WorkflowComparison compareWorkflows(const Workflow &before, const Workflow &after,

@@ -14,6 +14,11 @@ namespace sb::domain {
 [[nodiscard]] QStringList lossesOf(const api::Workflow &before, const api::Workflow &after,
                                    api::RequestType type);
 
+/// Returns the plain keys in `after` that aren't in `before`. Each is a loss for the secrets whose
+/// reads use the workflow, and no gain offsets it. lossesOf() leaves them out, because they don't
+/// change what a request needs: hiding a key again must not invalidate pending requests.
+[[nodiscard]] QStringList addedPlainKeys(const QStringList &before, const QStringList &after);
+
 /// What a request gains and loses when its workflow changes.
 struct WorkflowComparison
 {

@@ -218,9 +218,9 @@ private:
     {
         m_tx.execute(uR"(
             UPDATE workflow_definitions SET min_approvers = ?, allow_self_approval = ?, fresh_login_seconds = ?, remind_after_seconds = ?,
-                enabled = ? WHERE id = ?)"_s,
+                enabled = ?, plain_keys = ?::jsonb WHERE id = ?)"_s,
                      {m_random.bounded(4), oneIn(5), oneIn(3) ? 300 : 0, oneIn(2) ? 3600 : 0,
-                      !oneIn(15), id});
+                      !oneIn(15), word(R"([] [] [] ["A"] ["A","B"])"), id});
     }
 
     void addPolicy()

@@ -101,6 +101,10 @@ api::Effect effectInShop(const RuleSet &before, const RuleSet &after)
         {.grants = {api::Grant{.permissions = {model::permissions::secretList}}}});
 }
 
+const QString plainAudience =
+    u"Anyone who can list a secret there, and can request or approve it, will see its plain values "
+    u"without approval. This includes future secrets."_s;
+
 void addApprovalAndEmergencyRole(api::Workflow &workflow)
 {
     ++workflow.minApprovers;
@@ -282,6 +286,112 @@ private Q_SLOTS:
         after.workflows.front().maxAccessSeconds = 0;
         after.workflows.front().justificationPattern.clear();
         QVERIFY(effectInShop(before, after).isRealLoss());
+    }
+
+    void newPlainKeyIsRealLossEvenWithMoreApprovals()
+    {
+        const RuleSet before = rulesOfShop();
+        RuleSet after = before;
+        after.workflows.front().plainKeys = {u"API_URL"_s, u"LOG_LEVEL"_s};
+        QCOMPARE(effectInShop(before, after).lines,
+                 (QStringList{u"2 secrets get WEAKER: shop/prod/ shows 2 keys without approval."_s,
+                              u"“API_URL” and “LOG_LEVEL” become plain in shop/prod/."_s,
+                              plainAudience}));
+
+        after.workflows.front().minApprovers = 5;
+        const api::Effect effect = effectInShop(before, after);
+        QVERIFY(effect.isRealLoss());
+        QCOMPARE(effect.rows.at(0).summary,
+                 u"Stricter: 5 approvals instead of 2. Weaker: shows 2 keys without approval."_s);
+        QVERIFY(effect.displayLines().contains(plainAudience));
+    }
+
+    void hidingPlainKeyIsStricterButLeavesRequestsAlone()
+    {
+        const RuleSet after = rulesOfShop();
+        RuleSet before = after;
+        before.workflows.front().plainKeys = {u"API_URL"_s};
+        const api::Effect effect = effectInShop(before, after);
+        QVERIFY(!effect.isWeaker && effect.rows.at(0).isStricter);
+        QCOMPARE(effect.keptRules, QString());
+        QCOMPARE(
+            effect.lines,
+            (QStringList{
+                u"2 secrets get stricter: shop/prod/ hides 1 key."_s,
+                u"“API_URL” becomes hidden in shop/prod/."_s,
+                u"People may have already seen these values, so replace any that are sensitive."_s}));
+    }
+
+    void plainKeysThatReachOtherSecretsAreALoss()
+    {
+        // All workflows have the same requirements, so only the list can make a folder weaker.
+        RuleSet before = rulesOfShop();
+        for (api::Workflow &workflow : before.workflows)
+            workflow.minApprovers = 1;
+        before.workflows.at(1).plainKeys = {u"A"_s};
+        before.policies.front().priority = 200;
+        before.policies.push_back({.id = QUuid::createUuid(),
+                                   .name = u"shop"_s,
+                                   .selector = {{u"secret_ref_prefix"_s, u"shop/prod/"_s}},
+                                   .workflowId = before.workflows.at(1).id,
+                                   .priority = 100});
+        const std::vector<std::pair<QString, std::function<void(RuleSet &)>>> edits{
+            {u"shop/prod/"_s, [](RuleSet &rules) { rules.policies.back().priority = 300; }},
+            {u"shop/prod/"_s, [](RuleSet &rules) { rules.policies.front().enabled = false; }},
+            {u"shop/prod/"_s, [](RuleSet &rules) { rules.policies.erase(rules.policies.begin()); }},
+            {u"crm/"_s,
+             [](RuleSet &rules) {
+                 api::Environment &lab = rules.environments.back();
+                 lab.targets = {{.providerType = u"file"_s,
+                                 .clusterName = u"eu"_s,
+                                 .secretRefPrefix = u"crm/"_s}};
+                 rules.claims.push_back({.projectId = lab.projectId,
+                                         .environment = lab.name,
+                                         .target = lab.targets.front(),
+                                         .environmentType = api::EnvironmentType::Dev});
+             }},
+            {u"(everything else)"_s, [](RuleSet &rules) {
+                 std::swap(rules.workflows.at(1).isDefault, rules.workflows.at(2).isDefault);
+             }}};
+        for (const auto &[folder, edit] : edits) {
+            RuleSet after = before;
+            edit(after);
+            const api::Effect effect = effectInShop(before, after);
+            QVERIFY2(effect.isRealLoss(), qPrintable(effect.lines.join(u'\n')));
+            QCOMPARE(effect.plainLines.value(0), u"“A” becomes plain in %1."_s.arg(folder));
+        }
+    }
+
+    void everyFolderWithNewPlainKeyIsNamed()
+    {
+        RuleSet before = rulesOfShop();
+        for (int team = 0; team < 30; ++team)
+            before.policies.push_back(
+                {.id = QUuid::createUuid(),
+                 .name = QString::number(team),
+                 .selector = {{u"secret_ref_prefix"_s, u"team%1/"_s.arg(team)}},
+                 .workflowId = before.workflows.front().id});
+        RuleSet after = before;
+        after.workflows.front().plainKeys = {u"A"_s};
+        const api::Effect effect = effectInShop(before, after);
+        QCOMPARE(effect.plainLines.value(0).count(u"team"_s), 30);
+        QVERIFY(effect.lines.contains(effect.plainLines.value(0)));
+
+        QCOMPARE(domain::effectOf(before, after, {}, {}).plainLines.value(0),
+                 u"“A” becomes plain in folders that you may not list."_s);
+    }
+
+    void plainKeysOfWorkflowWithoutReadsHaveNoEffect()
+    {
+        RuleSet forChanges = rulesOfShop();
+        forChanges.policies.front().selector.emplace(u"type"_s, u"patch"_s);
+        RuleSet after = forChanges;
+        after.workflows.front().plainKeys = {u"A"_s};
+        const api::Effect effect = effectInShop(forChanges, after);
+        QVERIFY(!effect.isWeaker);
+        QCOMPARE(effect.lines,
+                 QStringList{u"The plain keys of the workflow “two” have no effect yet, because it "
+                             u"doesn't apply to any reads."_s});
     }
 };
 

@@ -1,0 +1,114 @@
+#include "server/policies/coverage/plain_key_effect.h"
+
+#include "server/policies/coverage/requirement_losses.h"
+#include "shared/api/provider_types.h"
+#include "shared/core/wording.h"
+
+#include <algorithm>
+
+namespace sb::domain {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Returns the workflow that decides which keys are plain at the place, or null if none can be.
+const api::Workflow *workflowForPlainKeys(const PlaceRules &rules)
+{
+    return api::factsOf(rules.place.location.providerType).createsDatabaseUsers
+               ? nullptr
+               : rules.read.choice.workflow;
+}
+
+QStringList keysListedAt(const PlaceRules &rules)
+{
+    const api::Workflow *workflow = workflowForPlainKeys(rules);
+    return workflow ? workflow->plainKeys : QStringList();
+}
+
+/// Returns `“A” becomes` or `“A” and “B” become`.
+QString keysBecomeText(QStringList keys)
+{
+    for (QString &key : keys)
+        key = core::quoted(key);
+    return core::enumeration(keys) + (keys.size() == 1 ? u" becomes"_s : u" become"_s);
+}
+
+} // namespace
+
+PlainKeyShift plainKeyShiftOf(const PlaceRules &then, const PlaceRules &now, bool isSettled)
+{
+    const QStringList was = keysListedAt(then);
+    const QStringList is = keysListedAt(now);
+    // If reads were refused until now, nobody may have seen even the keys that were listed.
+    const bool isOpened = !isSettled && then.read.refusal != RefusalReason::None &&
+                          now.read.refusal == RefusalReason::None;
+    return {.shown = isOpened ? is : addedPlainKeys(was, is), .hidden = addedPlainKeys(is, was)};
+}
+
+QString PlainKeySentences::Folders::text() const
+{
+    QStringList all = names;
+    all.sort();
+    all.removeDuplicates();
+    if (hasUnlisted)
+        all.append(u"folders that you may not list"_s);
+    return core::enumeration(all);
+}
+
+void PlainKeySentences::notePlace(const PlaceRules &now)
+{
+    if (const api::Workflow *workflow = workflowForPlainKeys(now))
+        m_usedWorkflows.insert(workflow->id);
+}
+
+void PlainKeySentences::addFolder(const api::SecretFolder &folder, const PlainKeyShift &shift)
+{
+    if (!shift.shown.isEmpty())
+        m_shown[shift.shown].names.append(folder.storeId.isNull()
+                                              ? folder.folder + u" (store not connected yet)"_s
+                                              : folder.folder);
+    if (!shift.hidden.isEmpty() && folder.secrets > 0)
+        m_hidden[shift.hidden].names.append(folder.folder);
+}
+
+void PlainKeySentences::addUnlistedFolder(const QStringList &shown)
+{
+    if (!shown.isEmpty())
+        m_shown[shown].hasUnlisted = true;
+}
+
+/// Returns a sentence for each workflow that gains plain keys, but doesn't apply to any reads.
+QStringList PlainKeySentences::idleListLines(const RuleSet &before, const RuleSet &after) const
+{
+    QStringList sentences;
+    for (const api::Workflow &workflow : after.workflows) {
+        if (workflow.plainKeys.isEmpty() || m_usedWorkflows.contains(workflow.id))
+            continue;
+        const auto was = std::ranges::find(before.workflows, workflow.id, &api::Workflow::id);
+        if (was == before.workflows.end() ||
+            !addedPlainKeys(was->plainKeys, workflow.plainKeys).isEmpty())
+            sentences.append(u"The plain keys of the workflow %1 have no effect yet, because it "
+                             u"doesn't apply to any reads."_s.arg(core::quoted(workflow.name)));
+    }
+    sentences.sort();
+    return sentences;
+}
+
+QStringList PlainKeySentences::lines(const RuleSet &before, const RuleSet &after) const
+{
+    QStringList sentences;
+    for (const auto &[keys, folders] : m_shown)
+        sentences.append(u"%1 plain in %2."_s.arg(keysBecomeText(keys), folders.text()));
+    if (!m_shown.empty())
+        sentences.append(u"Anyone who can list a secret there, and can request or approve it, will "
+                         u"see its plain values without approval. This includes future secrets."_s);
+    for (const auto &[keys, folders] : m_hidden)
+        sentences.append(u"%1 hidden in %2."_s.arg(keysBecomeText(keys), folders.text()));
+    if (!m_hidden.empty())
+        sentences.append(
+            u"People may have already seen these values, so replace any that are sensitive."_s);
+    return sentences + idleListLines(before, after);
+}
+
+} // namespace sb::domain
