@@ -4,6 +4,7 @@
 #include "server/platform/common/name_rules.h"
 #include "server/platform/common/visible_text.h"
 #include "server/policies/ticket_rules.h"
+#include "shared/api/typed_input.h"
 #include "shared/core/wording.h"
 
 #include <algorithm>
@@ -91,8 +92,8 @@ QString validatePlainKeyName(const QString &name)
         return u"must not contain wildcards. List each key by its exact name"_s;
     // Forms split a list at these characters, which would turn one name into two others.
     if (std::ranges::any_of(name,
-                            [](QChar each) { return each.isSpace() || u",;="_s.contains(each); }))
-        return u"must be a single name, without spaces, commas, semicolons or equals signs"_s;
+                            [](QChar each) { return each.isSpace() || u",;"_s.contains(each); }))
+        return u"must be a single name, without spaces, commas or semicolons"_s;
     if (name.compare("value"_L1, Qt::CaseInsensitive) == 0)
         return u"is not allowed, because every single-value secret has that key. List the last "
                u"part of the secret's name instead, such as LOG_LEVEL for log-level"_s;
@@ -105,6 +106,9 @@ std::vector<core::ErrorDetail> validatePlainKeyList(const QStringList &names)
     if (names.size() > api::maxPlainKeys)
         return {{pointer, u"A workflow can have at most %1 plain keys."_s.arg(api::maxPlainKeys)}};
     for (const QString &name : names) {
+        // Don't repeat such a name, because it probably contains a value.
+        if (!api::validateTypedKey(name, {}).isEmpty())
+            return {{pointer, u"A plain key must not contain “=”. List only its name."_s}};
         const QString fault =
             names.count(name) > 1 ? u"is listed twice"_s : validatePlainKeyName(name);
         if (!fault.isEmpty())

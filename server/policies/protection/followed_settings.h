@@ -1,5 +1,6 @@
 // A protected folder has its own copy of the workflow that it overrides. When that workflow
-// changes, the copy follows, except for its approvers and the settings that were customized there.
+// changes, the copy follows, except for its approvers, its plain keys and the settings that were
+// customized there.
 #pragma once
 
 #include "shared/api/access_request.h"

@@ -21,6 +21,7 @@ QByteArray inheritedSettingsOf(api::Workflow workflow)
     workflow.minApprovers = 1;
     workflow.approverRoleId.reset();
     workflow.isDefault = false;
+    workflow.plainKeys.clear();
     workflow.revealTtlSeconds = api::revealTtlOf(workflow);
     workflow.notificationChannels.sort();
     return api::changeBody(workflow);

@@ -525,6 +525,7 @@ api::Workflow workflowFor(const ProtectedFolder &folder, const RuleSet &before,
         copy.approverRoleId = roleId;
         copy.isDefault = false;
         copy.isSystem = false;
+        copy.plainKeys.clear();
         return copy;
     };
     const auto least = std::ranges::min_element(inForce, {}, [&](const FolderDecider &source) {

@@ -87,10 +87,10 @@ struct FolderOwner
                                                  const RuleSet &rules, bool isProduction,
                                                  const QList<QUuid> &extendable);
 
-/// Returns a copy of the workflow that currently applies, with these approvers. If changes and
-/// reads have different workflows, or `placed` has different ones than `before`, it copies the one
-/// that loses the fewest requirements. `placed` are the rules after the folder has been given its
-/// environment.
+/// Returns a copy of the workflow that currently applies, with these approvers and no plain keys.
+/// If changes and reads have different workflows, or `placed` has different ones than `before`, it
+/// copies the one that loses the fewest requirements. `placed` are the rules after the folder has
+/// been given its environment.
 [[nodiscard]] api::Workflow workflowFor(const ProtectedFolder &folder, const RuleSet &before,
                                         const RuleSet &placed, const QUuid &roleId, int approvals);
 

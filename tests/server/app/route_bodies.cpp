@@ -67,6 +67,7 @@ const std::map<QByteArray, BodyOf> &bodies()
                                            {"allow_self_approval", K::Boolean},
                                            {"fresh_login_seconds", K::Integer},
                                            {"max_access_seconds", K::Integer},
+                                           {"plain_keys", K::List},
                                            {"notification_channels", K::List},
                                            {"is_default", K::Boolean},
                                            {"enabled", K::Boolean}};
@@ -313,6 +314,7 @@ const std::map<QByteArray, BodyOf> &bodies()
            {"approver_groups", K::List},
            {"approvals", K::Integer},
            {"production", K::Boolean},
+           {"plain_keys", K::List},
            {"weaken", K::Boolean},
            {"anyway", K::Boolean},
            {"dry_run", K::Boolean}},

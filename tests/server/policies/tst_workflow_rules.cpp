@@ -78,6 +78,47 @@ private Q_SLOTS:
         QCOMPARE(checked.error().details.front().pointer, pointer);
     }
 
+    void plainKeysAreSortedAndCaseSensitive()
+    {
+        Workflow workflow{.name = u"x"_s, .plainKeys = {u"b"_s, u"log.level"_s, u"B"_s}};
+        QCOMPARE(checkWorkflow(workflow).value().plainKeys,
+                 (QStringList{u"B"_s, u"b"_s, u"log.level"_s}));
+        while (workflow.plainKeys.size() < maxPlainKeys)
+            workflow.plainKeys.append(u"KEY_%1"_s.arg(workflow.plainKeys.size()));
+        QVERIFY(checkWorkflow(workflow));
+        workflow.plainKeys.append(u"ONE_MORE"_s);
+        QVERIFY(!checkWorkflow(workflow));
+    }
+
+    void invalidPlainKeyIsRejected_data()
+    {
+        QTest::addColumn<QString>("name");
+        QTest::addColumn<QString>("fault");
+        QTest::newRow("empty") << QString() << u"blank"_s;
+        QTest::newRow("too long") << QString(254, u'K') << u"253 characters"_s;
+        QTest::newRow("duplicate") << u"LOG_LEVEL"_s << u"listed twice"_s;
+        QTest::newRow("asterisk") << u"LOG_*"_s << u"wildcards"_s;
+        QTest::newRow("question mark") << u"LOG_?"_s << u"wildcards"_s;
+        QTest::newRow("value") << u"value"_s << u"single-value secret"_s;
+        QTest::newRow("value in capitals") << u"VALUE"_s << u"single-value secret"_s;
+        QTest::newRow("space") << u"db password"_s << u"single name"_s;
+        QTest::newRow("comma") << u"A,B"_s << u"single name"_s;
+        QTest::newRow("control character") << u"A\x1b"_s << u"control"_s;
+        QTest::newRow("invisible character") << u"A\u200bB"_s << u"U+200B"_s;
+        QTest::newRow("with a value") << u"PASSWORD=hunter2"_s << u"only its name"_s;
+    }
+
+    void invalidPlainKeyIsRejected()
+    {
+        QFETCH(const QString, name);
+        QFETCH(const QString, fault);
+        const auto checked = checkWorkflow({.name = u"x"_s, .plainKeys = {u"LOG_LEVEL"_s, name}});
+        QVERIFY(!checked);
+        const auto &[pointer, text] = checked.error().details.at(0);
+        QCOMPARE(pointer, u"/plain_keys"_s);
+        QVERIFY2(text.contains(fault) && !text.contains(u"hunter2"), qPrintable(text));
+    }
+
     void reportsAllInvalidFields()
     {
         const auto checked = checkWorkflow({.minApprovers = -1, .requestTtlSeconds = 0});
