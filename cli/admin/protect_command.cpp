@@ -1,3 +1,4 @@
+#include "cli/admin/plain_key_options.h"
 #include "cli/core/command_groups.h"
 #include "cli/core/confirmation.h"
 #include "cli/core/own_permissions.h"
@@ -26,9 +27,15 @@ api::ProtectionInput protectionIn(const Invocation &given)
                                .approvers = given.options.value(u"--approver"_s),
                                .approverGroups = given.options.value(u"--approver-group"_s),
                                .production = given.has(u"--production"_s),
+                               .plainKeys = plainKeysIn(given, addPlainOption),
                                .weaken = given.has(u"--weaken"_s),
                                .anyway = given.has(u"--anyway"_s),
                                .dryRun = true};
+    if (input.plainKeys.contains("none"_L1))
+        stop(u"--plain only adds keys here. To hide them, use “sbctl workflow update”."_s);
+    if (namesNobody(input) && !input.production && !input.plainKeys.isEmpty())
+        stop(u"Specify the approvers with --approver or --approver-group. To add plain keys to a "
+             u"folder that is already protected, you can also use “sbctl workflow update”."_s);
     if (namesNobody(input) && (!input.production || given.has(u"--approvals"_s)))
         stop(u"Specify the approvers with --approver or --approver-group."_s);
     if (given.has(u"--approvals"_s))
@@ -196,6 +203,8 @@ std::vector<Command> protectCommands()
                       u"Identity provider group whose members can approve"_s, true},
                      {u"--approvals"_s, u"N"_s, u"Number of approvals required (default: 1)"_s},
                      {u"--production"_s, {}, u"Mark the folder's environment as production"_s},
+                     {addPlainOption, u"KEY"_s,
+                      u"Key whose value is shown without approval; requires --weaken"_s, true},
                      {u"--weaken"_s,
                       {},
                       u"Allow weakening rules or moving the folder out of another environment"_s},
@@ -211,8 +220,9 @@ std::vector<Command> protectCommands()
                  u"to its mount, but eu: by itself covers every mount in that store. If you pass "
                  u"--production without approvers, the folder uses your production rule "
                  u"instead.\n\nRun the command again to replace the approvers and the number of "
-                 u"approvals. The exit code is 6 if --weaken or --anyway is required, or if the "
-                 u"command would overwrite something that was created manually."_s,
+                 u"approvals. Plain keys that are already listed stay listed. The exit code is 6 "
+                 u"if --weaken or --anyway is required, if the command would overwrite something "
+                 u"that was created manually, or if you add a plain key to a shared workflow."_s,
          .examples =
              {u"sbctl protect shop/prod/ --approver-group leads --approvals 2 --production"_s},
          .run = protectFolder},

@@ -1,3 +1,4 @@
+#include "cli/admin/plain_key_options.h"
 #include "cli/core/command_groups.h"
 #include "cli/core/member_options.h"
 #include "cli/core/object_columns.h"
@@ -5,6 +6,8 @@
 #include "shared/api/no_role.h"
 #include "shared/api/workflow.h"
 #include "shared/contract/routes.h"
+
+#include <algorithm>
 
 #include <QJsonArray>
 #include <QRegularExpression>
@@ -17,6 +20,7 @@ namespace {
 
 const QString groupsMember = u"further_groups"_s;
 const QString emergencyMember = u"emergency_role_id"_s;
+const QString plainKeysMember = u"plain_keys"_s;
 
 const std::vector<MemberOption> &workflowMemberOptions()
 {
@@ -72,6 +76,9 @@ const std::vector<MemberOption> &workflowMemberOptions()
         {u"--max-access"_s, u"DURATION"_s,
          u"Maximum access duration for a read, such as 8h; 0 allows a single reveal"_s,
          u"max_access_seconds"_s, MemberForm::Seconds},
+        {addPlainOption, u"KEY"_s,
+         u"Add a key whose value is shown without approval; use none to hide all keys"_s,
+         plainKeysMember, MemberForm::List},
         {u"--notify"_s, u"CHANNEL"_s,
          u"Where to send notifications: webhook:URL, slack:URL, teams:URL, email:ADDRESS, "
          u"email:requester, email:approvers, or none"_s,
@@ -114,6 +121,10 @@ QJsonObject workflowFrom(Session &session, QJsonObject object, const Invocation 
         else if (set.member.endsWith("_role_id"_L1))
             object.insert(set.member, lookUpId(session, roleRoutes, value.toString()));
     }
+    if (given.has(addPlainOption) || given.has(removePlainOption))
+        object.insert(plainKeysMember,
+                      QJsonArray::fromStringList(editedPlainKeys(
+                          before.value(plainKeysMember).toVariant().toStringList(), given)));
     // Clear these members explicitly. If they were omitted, the server would keep their current
     // values.
     for (const auto &[member, nothing] :
@@ -142,6 +153,10 @@ std::vector<Command> workflowCommands()
         {u"id", u"name", u"min_approvers", u"is_default", u"enabled", u"description"});
     listed.insert(listed.begin() + 3, {u"FURTHER ROLES"_s, groupsMember, Shown::AtWideTerminal});
     const Form form{.options = optionsOf(workflowMemberOptions()), .fill = workflowFrom};
+    Form editForm = form;
+    editForm.options.insert(
+        std::ranges::find(editForm.options, addPlainOption, &Option::name) + 1,
+        Option{removePlainOption, u"KEY"_s, u"Hide the value of a plain key again"_s, true});
     return {
         listingAll(workflow, u"List workflows by name"_s, listed),
         showing(workflow, u"Show a workflow"_s, columns),
@@ -149,7 +164,7 @@ std::vector<Command> workflowCommands()
                  u"Create a workflow\n\nSettings you don't specify use their defaults. Run “sbctl "
                  u"workflow show” to see them."_s,
                  u"two-approvers --min-approvers 2 --approver-role shop-approver"_s),
-        updating(workflow, form,
+        updating(workflow, editForm,
                  u"Edit a workflow\n\nOnly the settings you specify are changed. Existing requests "
                  u"keep the rules that applied when they were created."_s,
                  u"two-approvers --request-ttl 14d"_s),

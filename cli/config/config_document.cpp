@@ -94,7 +94,8 @@ template <typename Value> Member workflowMember(const QString &name, const Value
     else if constexpr (std::is_same_v<Value, std::int64_t>)
         return {name, ValueForm::Seconds, qint64(byDefault)};
     else if constexpr (std::is_same_v<Value, QStringList>)
-        return {name, ValueForm::Channels, QJsonArray{}};
+        return {name, name.endsWith("_channels"_L1) ? ValueForm::Channels : ValueForm::TextList,
+                QJsonArray{}};
     else if constexpr (std::is_same_v<Value, std::optional<std::int64_t>>)
         return {name, ValueForm::Seconds, 86400, {}, defaultRevealTtl};
     else if constexpr (std::is_same_v<Value, api::ApproverGroups>)

@@ -60,8 +60,10 @@ void sortMember(QJsonObject &object, const QString &name)
 ByName workflowsOf(const std::optional<QJsonArray> &list)
 {
     ByName workflows = byName(list);
-    for (auto &[name, workflow] : workflows)
+    for (auto &[name, workflow] : workflows) {
         sortMember(workflow, u"notification_channels"_s);
+        sortMember(workflow, u"plain_keys"_s);
+    }
     return workflows;
 }
 

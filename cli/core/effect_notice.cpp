@@ -124,7 +124,7 @@ void warnOfEffect(const api::Effect &effect, const QStringList &shown)
         const bool isRow = row != effect.rows.end();
         const bool isWeaker = isRow ? row->isWeaker : effect.isWeaker;
         const bool isMixed = isRow ? row->isMixed : effect.isMixed;
-        if (line == effect.keptRules ||
+        if (line == effect.keptRules || effect.plainLines.contains(line) ||
             std::ranges::contains(effect.gains, line, &api::GrantGain::text) ||
             std::ranges::contains(effect.losses, line, &api::GrantGain::text))
             printIfNew({}, line);

@@ -124,6 +124,48 @@ private Q_SLOTS:
         QVERIFY2(!created.contains(u"WEAKER"), qPrintable(created));
     }
 
+    void plainKeysAreAddedRemovedAndExported()
+    {
+        TwoStores site;
+        const QString update = u"workflow update eu:shop/prod "_s;
+        const auto keys = [&] {
+            const QJsonValue workflow =
+                site.runLine(u"admin"_s, u"workflow show eu:shop/prod -o json"_s).json();
+            return workflow[u"plain_keys"].toVariant().toStringList().join(u' ');
+        };
+        VERIFY_MATCH(site.protect(u"eu:shop/prod/ --plain C"_s),
+                     u"^6 .*pass --weaken.*“C” becomes plain in eu:shop/prod/\\. Anyone who"_s);
+        VERIFY_MATCH(site.protect(u"eu:shop/prod/ --plain C --weaken"_s), u"^0 .*1 plain key"_s);
+        VERIFY_MATCH(site.admin(update + u"--plain B --plain A"_s),
+                     u"^6 .*“A” and “B” become plain in .*future secrets.*--yes"_s);
+        VERIFY_MATCH(site.admin(update + u"--plain B --plain A --yes"_s), u"^0 .*become plain"_s);
+        QCOMPARE(keys(), u"A B C"_s);
+        VERIFY_MATCH(site.admin(u"workflow show eu:shop/prod"_s), u"plain\\W+A\\W+B\\W+C"_s);
+
+        VERIFY_MATCH(site.admin(update + u"--remove-plain c"_s), u"^2 .*not a plain key"_s);
+        VERIFY_MATCH(site.admin(update + u"--plain none --plain D"_s), u"^2 .*combined"_s);
+        const QByteArray withList = site.exported();
+        VERIFY_MATCH(site.admin(update + u"--remove-plain B"_s), u"^0 "_s);
+        QCOMPARE(keys(), u"A C"_s);
+        VERIFY_MATCH(site.admin(update + u"--plain none"_s), u"^0 "_s);
+        QCOMPARE(keys(), QString());
+
+        // This is also what a file from an earlier release looks like.
+        const QByteArray withoutList = site.exported();
+        QVERIFY(!withoutList.contains("plain_keys"));
+        VERIFY_MATCH(site.apply(withList, u"--fail-if-weaker"_s), u"^[1-9] .*become plain"_s);
+        QCOMPARE(keys(), QString());
+        VERIFY_MATCH(site.apply(withList), u"^0 "_s);
+        QCOMPARE(keys(), u"A B C"_s);
+        VERIFY_MATCH(site.apply(withoutList, u"--fail-if-weaker"_s), u"^0 "_s);
+        QCOMPARE(keys(), QString());
+
+        const QByteArray unsorted = "workflows: [{name: unused, plain_keys: [B, A]}]";
+        VERIFY_MATCH(site.apply(unsorted), u"^0 .*“unused” have no effect yet"_s);
+        VERIFY_MATCH(site.apply(unsorted), u"^0 .*nothing to do"_s);
+        VERIFY_MATCH(site.admin(u"workflow create idle --plain A"_s), u"^0 .*no effect yet"_s);
+    }
+
     void folderProtectionSurvivesExportAndApply()
     {
         TwoStores site;

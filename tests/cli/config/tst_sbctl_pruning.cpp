@@ -267,6 +267,7 @@ private Q_SLOTS:
                "3h, "
                "request_ttl_seconds: 3d, require_justification: false, justification_pattern: OPS, "
                "justification_hint: Ticket, allow_self_approval: true, fresh_login_seconds: 600, "
+               "plain_keys: [LOG_LEVEL], "
                "max_access_seconds: 1h, notification_channels: [\"email:a@example.org\"], enabled: false"_s;
         QTest::newRow("policy") << u"policies: [{name: a, workflow: standard%1}]"_s
                                 << u"selector: {project: shop}, priority: 7, enabled: false"_s;

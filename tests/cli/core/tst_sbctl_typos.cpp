@@ -139,6 +139,9 @@ std::vector<Use> keyUses()
         {Kind::Key, "--key KEY", "run", "--secret crm/prod/db --key @ -- true"},
         {Kind::Key, "--env NAME=KEY", "run", "--secret crm/prod/db --env NAME=@ -- true"},
         {Kind::Key, "--env NAME=KEY", "run", "vault crm/prod/db --env NAME=@ -- true"},
+        {Kind::Key, "--plain KEY", "workflow create,workflow update", "two --plain @"},
+        {Kind::Key, "--plain KEY", "protect", "crm/prod/ --plain @"},
+        {Kind::Key, "--remove-plain KEY", "workflow update", "two --remove-plain @"},
         {Kind::Key, "--without KEY", "request correct", "CHANGE --without @"}};
     for (const auto &[command, secret] :
          {std::pair("change", "crm/prod/db "), std::pair("request patch", "vault crm/prod/db "),
