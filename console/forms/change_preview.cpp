@@ -178,7 +178,13 @@ PreviewResult previewResultOf(const api::Effect &effect)
         if (shown.removeOne(gain.text))
             gains.append(gain.text);
     }
-    result.lines = firstPreviewLines(paths) + firstPreviewLines(shown) + firstPreviewLines(gains);
+    QStringList plain;
+    for (const QString &line : effect.plainLines) {
+        shown.removeOne(line);
+        plain.append(oneLine(line));
+    }
+    result.lines =
+        firstPreviewLines(paths) + firstPreviewLines(shown) + plain + firstPreviewLines(gains);
     if (effect.isWeaker && effect.lines.isEmpty())
         result.lines.append(tr("This weakens some rules."));
     if (isDoubtful)

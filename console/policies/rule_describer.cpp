@@ -92,6 +92,17 @@ Section channelsOf(const api::Workflow &workflow)
     return section;
 }
 
+Section plainKeysSection(const api::Workflow &workflow)
+{
+    Section section{.name = u"plainKeys"_s, .title = tr("Plain keys")};
+    if (workflow.plainKeys.isEmpty())
+        return section;
+    section.lines.push_back({.title = oneLine(workflow.plainKeys.join(u", "_s))});
+    section.text = tr("Where this workflow applies to reads, anyone who can list a secret, and can "
+                      "request or approve it, sees these values without approval.");
+    return section;
+}
+
 } // namespace
 
 void RuleInsights::take(api::Coverage found)
@@ -387,13 +398,13 @@ DetailContent RuleDescriber::contentOf(const Rule &rule) const
         title.text[title.marks.at(1).from - 1] = u'\n';
     std::vector<Note> notes = notesOf(rule);
     std::erase_if(notes, [](const Note &note) { return note.text.text.isEmpty(); });
-    return {
-        .caption = u"%1 · %2"_s.arg(kind, oneLine(rule.name)),
-        .title = title,
-        .line = oneLine(rule.workflow.description),
-        .notes = std::move(notes),
-        .sections = {approversOf(rule), placesOf(rule), channelsOf(rule.workflow), sharersOf(rule)},
-        .details = ruleDetails(rule, nameOf())};
+    return {.caption = u"%1 · %2"_s.arg(kind, oneLine(rule.name)),
+            .title = title,
+            .line = oneLine(rule.workflow.description),
+            .notes = std::move(notes),
+            .sections = {approversOf(rule), placesOf(rule), plainKeysSection(rule.workflow),
+                         channelsOf(rule.workflow), sharersOf(rule)},
+            .details = ruleDetails(rule, nameOf())};
 }
 
 std::vector<Segment> RuleDescriber::segments() const

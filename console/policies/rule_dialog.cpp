@@ -6,6 +6,8 @@
 #include "shared/client/usual_channels.h"
 #include "shared/model/permission.h"
 
+#include <limits>
+
 #include <QTimer>
 
 namespace sb::console {
@@ -201,6 +203,9 @@ void RuleDialog::addMore()
     m_timeFold = startFold(u"timeFold"_s, tr("Time limits"),
                            tr("Show time limits for requests, values and access"));
     addTimeLimits();
+    m_plainFold = startFold(u"plainFold"_s, tr("Plain settings"),
+                            tr("Show which values are visible without approval"));
+    addPlainKeys();
     m_nameFold = startFold(u"nameFold"_s, m_policyId ? tr("Name and workflow") : tr("Status"),
                            tr("Show how other rules can use these settings"));
     if (m_policyId) {
@@ -357,6 +362,24 @@ void RuleDialog::addTimeLimits()
           tr("How long requesters have to reveal the values after an agent reads them"));
 }
 
+void RuleDialog::addPlainKeys()
+{
+    // Sort like the server, so that a different order doesn't count as a change.
+    const auto setKeys = [](RuleDraft &each, const QStringList &keys) {
+        each.plainKeys = keys;
+        each.plainKeys.sort();
+        each.plainKeys.removeDuplicates();
+    };
+    QLineEdit *field =
+        words(u"plain_keys"_s, tr("Plain keys"),
+              {[](const RuleDraft &each) { return each.plainKeys; }, setKeys},
+              {.tip = tr("Exact key names, separated by spaces. Anyone who can list a secret, and "
+                         "can request or approve it, sees these values without approval"),
+               .placeholder = tr("Optional, such as LOG_LEVEL API_URL")});
+    // The default limit could cut a name short, which would list a different key.
+    field->setMaxLength(std::numeric_limits<int>::max());
+}
+
 void RuleDialog::addWorkflowState()
 {
     line(u"description"_s, tr("Description"), &Workflow::description,
@@ -474,6 +497,8 @@ void RuleDialog::updateFoldSummaries(const RuleDraft &draft)
                  draft.maxAccessSeconds == 0
                      ? tr("single reveal")
                      : tr("access up to %1").arg(api::accessLengthText(draft.maxAccessSeconds))));
+    m_plainFold->setSummary(draft.plainKeys.isEmpty() ? tr("All values hidden")
+                                                      : plainKeysText(draft));
     const QString name =
         draft.policy.name.isEmpty() ? tr("Named automatically") : oneLine(draft.policy.name);
     const QString status = draft.enabled ? tr("Enabled") : tr("Disabled");
@@ -481,6 +506,7 @@ void RuleDialog::updateFoldSummaries(const RuleDraft &draft)
     const bool isOwn = hasOwnWorkflow(draft);
     m_reasonFold->setVisible(isOwn);
     m_timeFold->setVisible(isOwn);
+    m_plainFold->setVisible(isOwn);
     setTone(*m_nameFold, isOwn ? QString() : u"first"_s);
 }
 

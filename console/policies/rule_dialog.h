@@ -47,6 +47,7 @@ private:
     void addWorkflowChoice();
     void addRequirements();
     void addTimeLimits();
+    void addPlainKeys();
     void addWorkflowState();
     void addSeconds(const QString &key, const QString &label, std::int64_t api::Workflow::*member,
                     const std::set<qint64> &usual, const std::function<QString(qint64)> &textOf,
@@ -131,6 +132,7 @@ private:
     SharingChoice *m_sharing = nullptr;
     Fold *m_reasonFold = nullptr;
     Fold *m_timeFold = nullptr;
+    Fold *m_plainFold = nullptr;
     Fold *m_nameFold = nullptr;
     ChangePreview *m_preview = nullptr;
     RuleOutcome *m_outcome;

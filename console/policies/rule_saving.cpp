@@ -170,8 +170,10 @@ DryRunCalls RuleDialog::callsOf(const RuleDraft &draft) const
     if ((m_conditions && !m_conditions->problem().isEmpty()) ||
         (action == WorkflowAction::Create && !m_mayEditWorkflow))
         return {};
-    // No rule uses a new workflow yet, so there is no effect to preview.
-    if (!m_policyId && action == WorkflowAction::Create && !draft.isDefault)
+    // No rule uses a new workflow yet, so there is no effect to preview, except for the note that
+    // its plain keys don't apply anywhere.
+    if (!m_policyId && action == WorkflowAction::Create && !draft.isDefault &&
+        draft.plainKeys.isEmpty())
         return {};
     DryRunCalls series;
     if (action != WorkflowAction::Keep)

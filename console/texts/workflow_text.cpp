@@ -33,6 +33,12 @@ QString channelsText(const QStringList &channels)
     return lines.join(QStringLiteral("; "));
 }
 
+QString plainKeysText(const api::Workflow &workflow)
+{
+    return tr("%1 shown without approval")
+        .arg(counted(static_cast<int>(workflow.plainKeys.size()), tr("key"), tr("keys")));
+}
+
 QString durationText(std::int64_t seconds)
 {
     constexpr std::int64_t minute = 60;

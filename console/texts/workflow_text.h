@@ -14,5 +14,7 @@ namespace sb::console {
 [[nodiscard]] QString labelOfChannelKind(const QString &kind);
 /// Returns e.g. `Email: approvers; Email: requester`.
 [[nodiscard]] QString channelsText(const QStringList &channels);
+/// Returns e.g. `2 keys shown without approval`.
+[[nodiscard]] QString plainKeysText(const api::Workflow &workflow);
 
 } // namespace sb::console

@@ -23,16 +23,19 @@ QByteArray withClearedSettings(const api::Workflow &workflow, const QByteArray &
     const auto hasSent = [&](const QString &member) { return workflow.source.contains(member); };
     const bool dropsGroups = workflow.furtherGroups.empty() && hasSent(u"further_groups"_s);
     const bool dropsRole = !workflow.emergencyRoleId && hasSent(u"emergency_role_id"_s);
+    const bool dropsKeys = workflow.plainKeys.isEmpty() && hasSent(u"plain_keys"_s);
     QStringList emptied;
     if (workflow.justificationPattern.isEmpty() && hasSent(u"justification_pattern"_s))
         emptied.append(u"justification_pattern"_s);
     if (workflow.justificationHint.isEmpty() && hasSent(u"justification_hint"_s))
         emptied.append(u"justification_hint"_s);
-    if (emptied.isEmpty() && !dropsGroups && !dropsRole)
+    if (emptied.isEmpty() && !dropsGroups && !dropsRole && !dropsKeys)
         return body;
     QJsonObject members = QJsonDocument::fromJson(body).object();
     if (dropsGroups)
         members.insert(u"further_groups"_s, QJsonArray());
+    if (dropsKeys)
+        members.insert(u"plain_keys"_s, QJsonArray());
     if (dropsRole)
         members.insert(u"emergency_role_id"_s, api::noRoleId());
     for (const QString &member : emptied)

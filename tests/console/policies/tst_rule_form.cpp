@@ -10,6 +10,8 @@
 #include "tests/console/support/settle.h"
 
 #include <QApplication>
+#include <QLineEdit>
+#include <QRadioButton>
 #include <QSpinBox>
 #include <QTest>
 
@@ -147,6 +149,45 @@ private Q_SLOTS:
                                       .keptRules = u"kept"_s});
         QCOMPARE(result.lines, (QStringList{u"weaker"_s, u"gains"_s}));
         QCOMPARE(result.details, (QStringList{u"stricter"_s, u"kept"_s}));
+    }
+
+    void previewNeverShortensLinesAboutPlainKeys()
+    {
+        const QStringList plain{u"which"_s, u"who"_s};
+        const console::PreviewResult result = console::previewResultOf(
+            {.lines = QStringList{u"1"_s, u"2"_s, u"3"_s, u"4"_s} + plain, .plainLines = plain});
+        QCOMPARE(result.lines.mid(3), plain);
+    }
+
+    void plainKeysArePreviewedSavedAndCleared()
+    {
+        const auto typeKeys = [this](const QString &keys) {
+            open(u"editPolicy"_s);
+            part<QRadioButton>(u"changeAll"_s)->setChecked(true);
+            part<QToolButton>(u"plainFold"_s)->setChecked(true);
+            part<QLineEdit>(u"plain_keys"_s)->setText(keys);
+            return ConsoleFixture::awaitPreview(m_form);
+        };
+        const auto save = [this] {
+            clickOn(m_form, u"send"_s);
+            test::waitUntilClosed(m_form.data());
+            test::settle(m_fixture->session());
+            delete m_form;
+            return m_fixture->broker.value(
+                "SELECT plain_keys FROM workflow_definitions WHERE name = 'production'");
+        };
+        const QString added = typeKeys(u"LOG_LEVEL, API_URL"_s);
+        QVERIFY2(added.contains(u"“API_URL” and “LOG_LEVEL” become plain in billing/prod/") &&
+                     added.contains(u"hr/") && added.contains(u"future secrets"),
+                 qPrintable(added));
+        QCOMPARE(part<QPushButton>(u"send"_s)->text(), u"&Save weaker rule"_s);
+        QCOMPARE(save(), uR"(["API_URL", "LOG_LEVEL"])"_s);
+        auto *page = m_fixture->page<console::TablePage>(u"policies"_s);
+        QTRY_VERIFY(test::sectionIn(page, u"plainKeys"_s).contains(u"API_URL, LOG_LEVEL"_s));
+
+        const QString cleared = typeKeys({});
+        QVERIFY2(cleared.contains(u"replace any that are sensitive"), qPrintable(cleared));
+        QCOMPARE(save(), u"[]"_s);
     }
 
     void policyPageShowsOnlyHostOfWebhookUrl()
