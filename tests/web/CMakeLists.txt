@@ -14,8 +14,8 @@ sb_add_test(tst_web_forms SOURCES set_fixture.cpp visitor.cpp web_fixture.cpp ..
     LIBS sb_test_broker LABELS long)
 sb_add_test(tst_web_newer_values SOURCES set_fixture.cpp visitor.cpp web_fixture.cpp ../architecture/source_tree.cpp
     LIBS sb_test_broker LABELS long)
-sb_add_test(tst_web_plain_settings SOURCES set_fixture.cpp visitor.cpp web_fixture.cpp ../architecture/source_tree.cpp
-    LIBS sb_test_broker LABELS long)
+sb_add_test(tst_web_plain_settings SOURCES played_store.cpp set_fixture.cpp visitor.cpp web_fixture.cpp
+    ../architecture/source_tree.cpp LIBS sb_test_broker LABELS long)
 sb_add_test(tst_web_checks SOURCES played_store.cpp visitor.cpp web_fixture.cpp ../architecture/source_tree.cpp
     LIBS sb_test_broker OpenSSL::Crypto LABELS long)
 sb_add_test(tst_web_locked SOURCES visitor.cpp web_fixture.cpp ../architecture/source_tree.cpp LIBS sb_test_broker LABELS long)

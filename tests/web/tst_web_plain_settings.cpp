@@ -1,4 +1,5 @@
 // How the browser shows plain values. The server's tests cover which values those are.
+#include "tests/web/played_store.h"
 #include "tests/web/set_fixture.h"
 
 #include <QJsonDocument>
@@ -238,9 +239,10 @@ private Q_SLOTS:
     void undoWarnsIfAHiddenValueWouldBecomeVisible()
     {
         listKeys({});
-        addSettings({u"shop/staging/undo"_s});
-        const QString id = m_fixture->submit(u"developer"_s, u"shop/staging/undo"_s, m_newTimeout);
+        test::PlayedStore store(broker(), u"pay"_s, {{u"pay/app"_s, {.keys = {u"TIMEOUT_MS"_s}}}});
+        const QString id = store.submit(u"developer"_s, u"pay/app"_s, m_newTimeout);
         m_fixture->post(id, u"approve"_s, u"carla"_s);
+        store.work();
         QTRY_COMPARE(broker().statusOf(id), u"executed"_s);
         listKeys(R"("TIMEOUT_MS")");
         test::Visitor &person = visit(u"/requests/"_s + id, u"developer"_s);
