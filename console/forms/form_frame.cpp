@@ -201,7 +201,7 @@ bool FormFrame::hasHeightForWidth() const
 void FormFrame::setVisible(bool isVisible)
 {
     if (isVisible && !this->isVisible()) {
-        setMinimumWidth(usualWidth(m_sideWidth));
+        setMinimumWidth(usualWidth(m_sideWidth + m_extraWidth));
         // The window manager places a window based on its initial size, so set the final size
         // before showing it. Do this only the first time, so that a dialog that reappears after the
         // console is unlocked keeps its size.

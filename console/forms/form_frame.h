@@ -5,6 +5,7 @@
 #include "console/forms/form_area.h"
 #include "console/forms/plain_dialog.h"
 #include "console/parts/chip.h"
+#include "console/style/text_style.h"
 #include "console/widgets/banner.h"
 #include "console/widgets/busy_bar.h"
 
@@ -50,6 +51,10 @@ protected:
     void reserveRoom(int pixels);
     /// Adds a column to the right of the form, which widens the dialog.
     [[nodiscard]] QVBoxLayout &addSide();
+
+    /// Makes the form wider than usual, for a table. Call it before the dialog is shown.
+    void widenBy(int pixels) { m_extraWidth = scaled(pixels); }
+
     /// Adds a link or a text to the left of the buttons.
     void addToFooter(QWidget &widget);
 
@@ -81,6 +86,7 @@ private:
     Banner *m_problem;
     QDialogButtonBox *m_buttons;
     int m_sideWidth = 0;
+    int m_extraWidth = 0;
     std::optional<int> m_reservedRoom;
     /// The notes may always use this much height, even if the form then has to scroll.
     int m_noteRoom = 0;

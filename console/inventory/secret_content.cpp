@@ -1,9 +1,11 @@
 #include "console/inventory/secret_content.h"
 
 #include "console/locks/known_locks.h"
+#include "console/requests/fields/key_card.h"
 #include "console/requests/text/request_words.h"
 #include "console/style/text_style.h"
 #include "console/tables/columns.h"
+#include "console/texts/key_text.h"
 #include "console/texts/permission_text.h"
 #include "console/texts/secret_text.h"
 #include "console/texts/store_type.h"
@@ -83,10 +85,15 @@ CardLine headOfKeys(const std::vector<ComparedSecret> &secrets)
 Cell cellOfKey(const api::SecretKey *key, const SecretDetails &secret, const QString &column)
 {
     const auto grey = [](const QString &text) { return Sentence().add(text, Emphasis::Muted); };
-    if (key)
+    if (key) {
+        const QString lastSet = lastSetText(*key);
+        if (key->valueText.isEmpty())
+            return {.check = Cell::Check::Yes,
+                    .text = grey(lastSet.isEmpty() ? tr("present") : lastSet)};
         return {.check = Cell::Check::Yes,
-                .text = grey(key->lastSetAt ? tr("set %1").arg(relativeText(*key->lastSetAt))
-                                            : tr("present"))};
+                .text = key->value ? sentenceOfValue(key->valueText) : grey(key->valueText),
+                .tip = lastSet};
+    }
     const QString tip = api::withLocalTimes(secret.keysText);
     if (secret.state == api::SecretState::Missing)
         return {.text = grey(knownDeleteOf(secret) ? tr("secret deleted") : tr("secret missing")),
@@ -199,6 +206,11 @@ QStringList keyNamesOf(const SecretDetails &secret)
     return names;
 }
 
+bool hasPlainKeys(const SecretDetails &secret)
+{
+    return !std::ranges::all_of(secret.keys, &QString::isEmpty, &api::SecretKey::valueText);
+}
+
 DetailContent contentOfSecret(const SecretDetails &secret, const Callback &acknowledge)
 {
     DetailContent content{.title = secret.shownName(), .details = factsOfSecret(secret)};
@@ -272,7 +284,9 @@ Section sectionOfKeys(const std::vector<ComparedSecret> &secrets,
                                        [](const Cell &cell) { return !cell.chip.text.isEmpty(); });
         });
     if (secrets.size() > 1) {
-        section.aside = tr("Names only. Values are not compared.");
+        section.aside = std::ranges::any_of(secrets, hasPlainKeys, &ComparedSecret::details)
+                            ? tr("Only plain values are shown.")
+                            : tr("Names only. Values are not compared.");
         section.lines.insert(section.lines.begin(), headOfKeys(secrets));
     }
     if (own.keys.empty() || secrets.size() == 1)

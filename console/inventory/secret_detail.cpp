@@ -1,5 +1,6 @@
 #include "console/inventory/secret_detail.h"
 
+#include "console/inventory/compare_dialog.h"
 #include "console/inventory/secret_content.h"
 #include "console/inventory/secret_history_dialog.h"
 #include "console/pages/records.h"
@@ -82,6 +83,9 @@ void SecretDetail::makeFooter()
         connect(button, &QPushButton::clicked, this, run);
         return button;
     };
+    m_compare = add(Placement::Link, u"compare"_s, tr("Compare…"),
+                    tr("Compare keys and plain values with another secret or folder"),
+                    [this] { compare(); });
     m_link = add(Placement::Link, u"copyLink"_s, tr("Copy link"), tr("Copy a link to this secret"),
                  [this] {
                      QGuiApplication::clipboard()->setText(m_secret.url);
@@ -133,6 +137,7 @@ void SecretDetail::follow(const QUuid &id)
     if (std::exchange(m_id, id) == id)
         return;
     m_ticked.clear();
+    m_withoutPlainKeys.clear();
     m_showsAllRequests = false;
     m_lookedUp.reset();
     m_keysPause.stop();
@@ -163,8 +168,20 @@ Loaded<SecretDetails> SecretDetail::loadDetails(const QUuid &id)
             if (!m_lookedUp || m_lookedUp->contains(id))
                 return inventory.details(id, context, done);
             m_lookedUp->insert(id);
-            inventory.refresh(id, context, done);
+            if (m_withoutPlainKeys.contains(id))
+                return inventory.refresh(id, context, done);
+            // Only a response to GET has plain values.
+            inventory.refresh(id, context, [&inventory, id, context, done](const auto &response) {
+                if (response)
+                    inventory.details(id, context, done);
+                else
+                    done(response);
+            });
         });
+    if (details && !hasPlainKeys(*details))
+        m_withoutPlainKeys.insert(id);
+    else
+        m_withoutPlainKeys.remove(id);
     if (details && details->isRefreshing && !m_keysPause.isActive())
         m_keysPause.start(keysPause);
     return details;
@@ -175,6 +192,7 @@ void SecretDetail::render()
     if (!m_context.session.isSignedIn())
         return;
     m_secret = {};
+    m_siblings.clear();
     if (m_id.isNull() && m_rows.empty())
         return m_view->hide();
     if (m_id.isNull())
@@ -216,6 +234,8 @@ void SecretDetail::offerButtons()
 {
     const bool isSeveral = m_rows.size() > 1;
     QList<QPushButton *> buttons;
+    if (!m_secret.id.isNull() || m_rows.size() == 2)
+        buttons << m_compare;
     if (!m_secret.url.isEmpty())
         buttons << m_link;
     if (m_secret.mayEdit)
@@ -239,7 +259,8 @@ void SecretDetail::offerButtons()
     m_read->setText(isRole ? tr("&Request user…") : tr("&Read…"));
     if (isRole)
         buttons.removeIf([this](const QPushButton *button) {
-            return button == m_delete || button == m_rotate || button == m_change;
+            return button == m_delete || button == m_rotate || button == m_change ||
+                   button == m_compare;
         });
     m_change->setText(isSeveral ? tr("&Change %1…").arg(m_rows.size()) : tr("&Change…"));
     m_view->offer(buttons);
@@ -250,7 +271,7 @@ void SecretDetail::fillMenu(QMenu &menu)
     if (!m_id.isNull())
         menu.addAction(tr("Look up keys\tEnter"), this, [this] { lookUpKeys(); });
     for (const QPushButton *button :
-         {m_read, m_rotate, m_change, m_delete, m_undoDelete, m_edit, m_link}) {
+         {m_read, m_rotate, m_change, m_delete, m_undoDelete, m_compare, m_edit, m_link}) {
         if (m_view->offers(button))
             menu.addAction(button->text(), button, &QPushButton::click)
                 ->setEnabled(button->isEnabled());
@@ -304,6 +325,8 @@ Section SecretDetail::keys()
             remarks.append(
                 tr("Could not load one of the other environments. %1").arg(sibling.text));
     }
+    for (const ComparedSecret &sibling : compared | std::views::drop(1))
+        m_siblings.push_back(sibling.details);
     if (m_secret.siblings.size() > maxSiblings)
         remarks.append(
             tr("There are %1 secrets with this name in other environments. Showing the first %2.")
@@ -401,6 +424,18 @@ ChangeSeveralDialog *SecretDetail::changeSeveral(const std::vector<api::Discover
     connect(dialog, &QDialog::finished, &m_page, &Page::refresh);
     dialog->open();
     return dialog;
+}
+
+void SecretDetail::compare()
+{
+    const bool isPair = m_rows.size() == 2;
+    auto *dialog = new CompareDialog(
+        m_context.session, isPair ? m_rows.front().shownName() : m_secret.shownName(),
+        isPair ? std::vector{detailsOfRow(m_rows.back())} : m_siblings, m_page.window());
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    // The comparison has made agents read the secrets again.
+    connect(dialog, &QDialog::finished, this, &SecretDetail::refresh);
+    dialog->open();
 }
 
 void SecretDetail::rotate()

@@ -54,6 +54,7 @@ private:
     [[nodiscard]] api::AccessRequest preset(api::RequestType type) const;
     /// Opens the request form. Once the request is sent, the inbox shows it.
     void request(const api::AccessRequest &wanted, bool isRotation = false);
+    void compare();
     void rotate();
     void requestDelete();
     void undoDelete();
@@ -66,6 +67,7 @@ private:
     Page &m_page;
     PageContext m_context;
     DetailView *m_view;
+    QPushButton *m_compare = nullptr;
     QPushButton *m_link = nullptr;
     QPushButton *m_edit = nullptr;
     QPushButton *m_delete = nullptr;
@@ -80,6 +82,10 @@ private:
     /// Filled in from the list row until the details arrive. Its ID is null if neither is
     /// available.
     api::SecretDetails m_secret;
+    /// The siblings that the Keys card shows.
+    std::vector<api::SecretDetails> m_siblings;
+    /// The secrets whose latest details had no plain keys.
+    QSet<QUuid> m_withoutPlainKeys;
     QStringList m_ticked;
     bool m_showsAllRequests = false;
     /// The secrets whose agents have already been asked for keys. Only set after `lookUpKeys`.

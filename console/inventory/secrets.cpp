@@ -1,4 +1,4 @@
-// Secrets that agents have discovered, without their values.
+// Secrets that agents have discovered.
 #include "console/agents/discovery_watch.h"
 #include "console/inventory/secret_detail.h"
 #include "console/pages/records.h"
@@ -413,7 +413,7 @@ private:
         const QString advice =
             isSearch ? tr("You can search by name, known key, store or a label like app:shop. To "
                           "filter by project or environment, use “Options”.")
-            : m_view == allSecrets ? tr("Agents report secret names, never their values.")
+            : m_view == allSecrets ? tr("Agents report secret names, never hidden values.")
                                    : tr("See the “All” tab for other secrets.");
         panel().setEmptyText(
             {.icon = info().icon,

@@ -14,6 +14,13 @@ Sentence &Sentence::add(const QString &part, Emphasis emphasis)
     return *this;
 }
 
+Sentence &Sentence::append(const Sentence &other)
+{
+    for (const Mark &mark : other.marks)
+        marks.emplace_back(mark).from += text.size();
+    return add(other.text);
+}
+
 Sentence &Sentence::addLink(const QString &part, const Callback &open, Emphasis emphasis)
 {
     if (!open || part.isEmpty())

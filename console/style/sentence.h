@@ -9,8 +9,9 @@
 
 namespace sb::console {
 
-/// Alarm is red, and Caution is amber. List rows don't support Caution.
-enum class Emphasis { None, Bold, Muted, Alarm, Caution, Link, Mono };
+/// Alarm is red, Caution is amber, and Key is Mono in bold. List rows support neither of the last
+/// two.
+enum class Emphasis { None, Bold, Muted, Alarm, Caution, Link, Mono, Key };
 
 /// What a link or button does. Two callbacks compare equal if both are set or both are empty. That
 /// way, content that differs only in its callbacks counts as unchanged, and its widgets are reused
@@ -42,6 +43,8 @@ struct Sentence
     Sentence(QString plain) : text(std::move(plain)) {}
 
     Sentence &add(const QString &part, Emphasis emphasis = Emphasis::None);
+    /// Appends another sentence with its marks.
+    Sentence &append(const Sentence &other);
     /// Appends a link, or plain text if `open` is empty. Use `Page::linkTo` to link to another
     /// page.
     Sentence &addLink(const QString &part, const Callback &open,

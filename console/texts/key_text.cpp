@@ -39,6 +39,11 @@ Tone toneOfSuspiciousKey(const api::KeyChange &key)
     return key.state == api::KeyState::Replaced ? Tone::Warning : Tone::Bad;
 }
 
+Sentence sentenceOfValue(const QString &valueText)
+{
+    return Sentence().add(oneLine(valueText), Emphasis::Mono);
+}
+
 Sentence findingsOf(const api::AccessRequest &request, const QString &key)
 {
     Sentence found;

@@ -19,6 +19,8 @@ inline constexpr std::chrono::milliseconds keysPause(1500);
 [[nodiscard]] QString labelOfKeyState(const api::OpenEnum<api::KeyState> &state);
 /// Returns the tone of the warning that a suspicious key causes.
 [[nodiscard]] Tone toneOfSuspiciousKey(const api::KeyChange &key);
+/// Returns the server's text for a plain value or its change, in a font that tells `l` from `1`.
+[[nodiscard]] Sentence sentenceOfValue(const QString &valueText);
 
 /// Returns the findings for one key. Problems are amber.
 [[nodiscard]] Sentence findingsOf(const api::AccessRequest &request, const QString &key);

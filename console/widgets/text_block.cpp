@@ -49,13 +49,14 @@ QTextCharFormat formatOf(Emphasis emphasis, const QString &address)
 {
     const Colours &colours = currentColours();
     QTextCharFormat format;
-    if (emphasis == Emphasis::Bold || emphasis == Emphasis::Alarm || emphasis == Emphasis::Caution)
+    if (emphasis == Emphasis::Bold || emphasis == Emphasis::Alarm ||
+        emphasis == Emphasis::Caution || emphasis == Emphasis::Key)
         format.setFontWeight(QFont::DemiBold);
     if (emphasis == Emphasis::Muted || emphasis == Emphasis::Alarm)
         format.setForeground(emphasis == Emphasis::Muted ? colours.muted : colours.bad);
     if (emphasis == Emphasis::Caution)
         format.setForeground(colours.amber);
-    if (emphasis == Emphasis::Mono)
+    if (emphasis == Emphasis::Mono || emphasis == Emphasis::Key)
         format.setFontFamilies({fontOf(TextRole::Mono).family()});
     if (address.isEmpty())
         return format;

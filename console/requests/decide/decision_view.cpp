@@ -61,14 +61,22 @@ QString actionTextOf(const AccessRequest &request)
         u"%1 %2"_s.arg(verb, keys.isEmpty() ? allKeysText(request) : keys.join(u", "_s)));
 }
 
-QString factsOfLine(const AccessRequest &request)
+/// With `hasKeyTable`, the facts don't repeat the keys.
+QString factsOfLine(const AccessRequest &request, bool hasKeyTable)
 {
     // Flatten user text to one line, so that its line breaks can't look like additional facts.
     QStringList facts{
-        actionTextOf(request), request.correctsId ? tr("Corrected by the requester.") : QString(),
+        hasKeyTable ? oneLine(api::changeText(request, api::Tense::Order)) : actionTextOf(request),
+        request.correctsId ? tr("Corrected by the requester.") : QString(),
         oneLine(api::askedValueLines(request.askedValues, request.isPending()).join(u"; "_s))};
     facts.removeAll(QString());
     return facts.join(u'\n');
+}
+
+void addLine(Sentence &text, const QString &line, Emphasis emphasis)
+{
+    if (!line.isEmpty())
+        text.add(text.text.isEmpty() ? line : QString(u'\n' + line), emphasis);
 }
 
 bool needsConfirming(const DecisionConcern &concern)
@@ -166,6 +174,8 @@ public:
         m_facts->setObjectName(u"facts-"_s + id);
         m_facts->setIsName(true);
         setTone(*m_facts, u"muted"_s);
+        m_values->setObjectName(u"values-"_s + id);
+        m_values->setIsName(true);
         auto *grid = new QGridLayout(this);
         grid->setContentsMargins(spacing::two, scaled(5), spacing::two, scaled(4));
         grid->setHorizontalSpacing(spacing::half);
@@ -175,19 +185,25 @@ public:
         grid->addWidget(secret, 0, 1);
         grid->addWidget(m_chip, 0, 2, Qt::AlignTop);
         grid->addWidget(m_facts, 1, 1, 1, 2);
+        grid->addWidget(m_values, 2, 1, 1, 2);
     }
 
     void showItem(const DecisionItem &item, const api::DecisionPreview &preview)
     {
         const Chip chip = chipOfConcerns(concernsAbout(item.request.id, preview));
-        m_known = factsOfLine(item.request);
+        const Sentence table = plainKeyTableOf(item.request);
+        m_values->setSentence(table);
+        m_values->setVisible(!table.text.isEmpty());
+        m_known = factsOfLine(item.request, !table.text.isEmpty());
         if (!item.isDecidable()) {
-            m_known.add(u'\n' + oneLine(api::withLocalTimes(item.whyNot)), Emphasis::Bold);
+            addLine(m_known, oneLine(api::withLocalTimes(item.whyNot)), Emphasis::Bold);
             remark.clear();
         }
         showFacts();
         m_chip->setChip(chip);
-        tick->setAccessibleDescription(QString(m_known.text + u'\n' + chip.text).trimmed());
+        QStringList spoken{m_known.text, table.text, chip.text};
+        spoken.removeAll(QString());
+        tick->setAccessibleDescription(spoken.join(u'\n'));
         tick->setVisible(!preview.isAllOrNone);
         tick->setEnabled(item.isDecidable());
         tick->setChecked(item.isDecidable() && (tick->isChecked() || preview.isAllOrNone));
@@ -195,9 +211,10 @@ public:
 
     void showFacts()
     {
-        m_facts->setSentence(
-            Sentence(m_known).add(remark.isEmpty() ? QString() : u'\n' + remark, Emphasis::Caution),
-            true);
+        Sentence facts = m_known;
+        addLine(facts, remark, Emphasis::Caution);
+        m_facts->setSentence(facts, true);
+        m_facts->setVisible(!facts.text.isEmpty());
     }
 
     QCheckBox *const tick = new QCheckBox(this);
@@ -208,6 +225,8 @@ private:
     Sentence m_known;
     ChipLabel *m_chip = new ChipLabel(this);
     TextBlock *m_facts = new TextBlock(console::tr("Request details"), this);
+    /// Separate from `m_facts`, because a URL in a value must not become a link.
+    TextBlock *m_values = new TextBlock(console::tr("Keys and values"), this);
 };
 
 DecisionView::DecisionView(NameOf projectName, QWidget *parent)

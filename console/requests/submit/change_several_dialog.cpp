@@ -121,6 +121,7 @@ void ChangeSeveralDialog::addEntry(const SecretToChange &secret)
                 .effect = makeLabel(TextRole::Muted, {}, section),
                 .lockNote = new Banner(section),
                 .warnings = new Banner(section),
+                .plainNote = new Banner(section),
                 .result = makeLabel(TextRole::Body, {}, section)};
     entry.tick->setObjectName(u"tick"_s);
     entry.tick->setAccessibleName(name);
@@ -139,6 +140,7 @@ void ChangeSeveralDialog::addEntry(const SecretToChange &secret)
     entry.effect->setObjectName(u"ownEffect"_s);
     entry.lockNote->setObjectName(u"lock"_s);
     entry.warnings->setObjectName(u"keyWarnings"_s);
+    entry.plainNote->setObjectName(u"plainKeys"_s);
     entry.result->setObjectName(u"result"_s);
     auto *grid = new QGridLayout(section);
     grid->setContentsMargins(0, spacing::one, 0, 0);
@@ -147,8 +149,9 @@ void ChangeSeveralDialog::addEntry(const SecretToChange &secret)
     grid->addWidget(entry.tick, 0, 0, Qt::AlignTop);
     grid->addWidget(title, 0, 1);
     int line = 1;
-    for (QWidget *part : std::initializer_list<QWidget *>{
-             entry.lockNote, entry.values, entry.effect, entry.warnings, entry.result})
+    for (QWidget *part :
+         std::initializer_list<QWidget *>{entry.lockNote, entry.values, entry.effect,
+                                          entry.warnings, entry.plainNote, entry.result})
         grid->addWidget(part, line++, 0, 1, 2);
     for (QLabel *label : {entry.effect, entry.result}) {
         label->setWordWrap(true);
@@ -288,6 +291,8 @@ void ChangeSeveralDialog::showPreview(Entry &entry, const api::RequestPreview &p
                            api::withLocalTimes(preview.approvalText), preview.justificationHint};
     entry.rule = oneLine(rule.join(u' ').simplified());
     showPreviewWarnings(*entry.warnings, preview);
+    showPlainKeys(*entry.plainNote, preview);
+    entry.plainKeys = preview.plainKeys;
     entry.tick->setAccessibleDescription(previewWarnings(preview).join(u'\n'));
     entry.awaitsKeys = preview.keyChanges.isRefreshing;
 }
@@ -330,7 +335,7 @@ void ChangeSeveralDialog::send()
         // sendConfirmed() will reject this input, so don't ask for confirmation first.
         if (!values || values->empty())
             return sendConfirmed();
-        if (refusesReason(*values))
+        if (refusesReason(*values, entry.plainKeys))
             return;
         changes.push_back({placedDraftOf(entry.draft, api::RequestType::Patch,
                                          keysWithValue(*entry.values), entry.values->removed()),

@@ -60,10 +60,12 @@ private:
         QLabel *effect = nullptr;
         Banner *lockNote = nullptr;
         Banner *warnings = nullptr;
+        Banner *plainNote = nullptr;
         QLabel *result = nullptr;
         client::IdempotencyKey key = {};
         /// Who must approve, and what the reason must say. Empty until the preview has arrived.
         QString rule = {};
+        QStringList plainKeys = {};
         bool isProduction = false;
         bool needsPreview = true;
         /// An agent is looking up the secret's keys, so a later preview will know more.

@@ -98,6 +98,13 @@ void showPreviewWarnings(Banner &note, const api::RequestPreview &preview)
     note.showMessage(toneOfWarnings(preview), lines.join(u'\n'));
 }
 
+void showPlainKeys(Banner &note, const api::RequestPreview &preview)
+{
+    if (preview.plainText.isEmpty())
+        return note.hide();
+    note.showMessage(Tone::Info, oneLine(preview.plainText));
+}
+
 DraftPreview::DraftPreview(Session &session, RequestSender &sender)
     : m_session(session), m_sender(sender)
 {

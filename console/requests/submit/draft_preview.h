@@ -24,6 +24,8 @@ knownKeysOf(const api::RequestPreview &preview, const std::vector<api::SecretKey
 [[nodiscard]] bool impliesPlainValue(const QString &providerType,
                                      const api::RequestPreview &preview);
 void showPreviewWarnings(Banner &note, const api::RequestPreview &preview);
+/// Shows who will see the values of the draft's plain keys, or hides `note` if there are none.
+void showPlainKeys(Banner &note, const api::RequestPreview &preview);
 
 class DraftPreview final : public QObject
 {

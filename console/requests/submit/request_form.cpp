@@ -9,6 +9,7 @@
 #include "shared/api/provider_types.h"
 #include "shared/api/request_text.h"
 #include "shared/api/request_warnings.h"
+#include "shared/checks/plain_settings.h"
 #include "shared/checks/reason_check.h"
 
 #include <algorithm>
@@ -108,9 +109,13 @@ void RequestForm::addReason()
     connect(m_reason, &QPlainTextEdit::textChanged, this, &RequestForm::noteEdit);
 }
 
-bool RequestForm::refusesReason(const std::vector<client::PatchValue> &values)
+bool RequestForm::refusesReason(const std::vector<client::PatchValue> &values,
+                                const QStringList &plainKeys)
 {
     for (const client::PatchValue &each : values) {
+        if (plainKeys.contains(each.keyName) &&
+            checks::plainValueOf(each.value.view(), each.type.value_or(api::ValueType::String)))
+            continue;
         if (const auto checked = checks::checkReason(reason(), each.value); !checked) {
             showFault(u"/justification"_s, checked.error().message);
             return true;

@@ -47,7 +47,9 @@ protected:
 
     /// If the reason contains one of the values, shows an error and returns true. The server can't
     /// check this for a locked secret, or for the values of another request with the same reason.
-    [[nodiscard]] bool refusesReason(const std::vector<client::PatchValue> &values);
+    /// The values of `plainKeys` are allowed, unless they would stay hidden.
+    [[nodiscard]] bool refusesReason(const std::vector<client::PatchValue> &values,
+                                     const QStringList &plainKeys);
     /// Shows the rule's hint about what the reason should contain.
     void showReasonHint(const QString &hint);
     /// Adds a hidden note above the buttons.

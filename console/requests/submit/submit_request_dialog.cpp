@@ -143,6 +143,7 @@ void SubmitRequestDialog::addNotes()
 {
     m_lock = addNote(u"lock"_s);
     m_warnings = addNote(u"keyWarnings"_s);
+    m_plainNote = addNote(u"plainKeys"_s);
     addBelowForm(m_values->clipboardNote());
     setTone(*m_keyCheck, u"muted"_s);
     addBelowForm(*m_keyCheck);
@@ -282,6 +283,7 @@ void SubmitRequestDialog::showPreview()
     if (preview.isLocked)
         showLocks();
     showPreviewWarnings(*m_warnings, preview);
+    showPlainKeys(*m_plainNote, preview);
     showReasonHint(preview.justificationHint);
     m_access->setLimit(preview.approvalText.isEmpty() ? std::nullopt
                                                       : std::optional(preview.maxAccessSeconds));
@@ -543,12 +545,15 @@ void SubmitRequestDialog::send()
     if (asked.targetSecretRef.isEmpty() && m_several->isEmpty())
         refuse(u"/target_secret_ref"_s, tr("Enter the secret's path."));
     const auto values = m_values->values();
+    // The preview is for one secret, and the others may hide the same keys.
+    const QStringList plainKeys =
+        m_several->isEmpty() ? m_preview.latest().plainKeys : QStringList();
     if (m_patch->isChecked()) {
         if (!values && m_values->focusRefusedValue())
             return showProblem(values.error().message);
         if (!values)
             refuse(u"/key_values"_s, values.error().message);
-        else if (refusesReason(*values))
+        else if (refusesReason(*values, plainKeys))
             isComplete = false;
         if (!m_later->time())
             refuse(u"/not_before"_s, m_later->time().error().message);

@@ -122,6 +122,7 @@ private:
     TextBlock *m_keyCheck = new TextBlock(tr("Key check"), this);
     Banner *m_lock = nullptr;
     Banner *m_warnings = nullptr;
+    Banner *m_plainNote = nullptr;
     Banner *m_effect = nullptr;
     QPushButton *m_another = nullptr;
     /// The secret passed to `startAt`. It's reset when the fields for choosing a secret are shown.

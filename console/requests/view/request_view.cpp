@@ -76,6 +76,16 @@ QString lastUpdateText(const AccessRequest &request)
                      .arg(oneLine(history.lastChangeBy));
 }
 
+/// Shows a plain key's values instead of its state, and moves the remarks below them.
+CardLine withValues(CardLine line, const api::KeyChange &change)
+{
+    line.title = sentenceOfValue(change.valueText);
+    line.note = std::exchange(line.text, {});
+    if (!change.isSuspicious)
+        line.chip = {};
+    return line;
+}
+
 CardLine lineOfKey(const AccessRequest &request, const QString &key, const api::KeyChange *known)
 {
     const bool isRemoved = request.removedKeys.contains(key);
@@ -108,7 +118,7 @@ CardLine lineOfKey(const AccessRequest &request, const QString &key, const api::
             line.text.addItem(oneLine(
                 api::askedValueLines({value}, request.isPending()).front().mid(key.size() + 2)));
     }
-    return line;
+    return known && !known->valueText.isEmpty() ? withValues(line, *known) : line;
 }
 
 CardLine labelledLine(const QString &label, const QString &text)
@@ -218,6 +228,11 @@ std::vector<CardLine> linesOfKeys(const AccessRequest &request)
         if (finding.isProblem())
             withProblem.insert(finding.keyName);
     }
+    // The server's summary names the unchanged keys.
+    keys.removeIf([&](const QString &key) {
+        const api::KeyChange *change = known.value(key);
+        return change && change->isUnchanged && findingsOf(request, key).text.isEmpty();
+    });
     const auto rank = [&](const QString &key) {
         const api::KeyChange *change = known.value(key);
         if ((change && change->isSuspicious) || withProblem.contains(key))
@@ -239,6 +254,32 @@ std::vector<CardLine> linesOfKeys(const AccessRequest &request)
     for (const QString &key : std::as_const(keys))
         lines.push_back(lineOfKey(request, key, known.value(key)));
     return lines;
+}
+
+Sentence plainKeyTableOf(const AccessRequest &request)
+{
+    const api::KeyChanges changes = request.keyChanges.value_or(api::KeyChanges());
+    if (std::ranges::all_of(changes.keys, &QString::isEmpty, &api::KeyChange::valueText))
+        return {};
+    const std::vector<CardLine> lines = linesOfKeys(request);
+    // One long name must not push all values to the right.
+    constexpr qsizetype maxNameWidth = 24;
+    qsizetype width = 0;
+    for (const CardLine &line : lines)
+        width = std::max(width, std::min(line.lead.size(), maxNameWidth));
+    Sentence table;
+    for (const CardLine &line : lines) {
+        table.add(line.lead.leftJustified(width), Emphasis::Key);
+        for (const Sentence &part : {line.title, Sentence(line.chip.text), line.note, line.text}) {
+            if (!part.text.isEmpty())
+                table.add(u"  "_s, Emphasis::Mono).append(part);
+        }
+        table.add(u"\n"_s);
+    }
+    table.add(oneLine(api::withLocalTimes(changes.summaryText)), Emphasis::Muted);
+    if (table.text.endsWith(u'\n'))
+        table.text.chop(1);
+    return table;
 }
 
 std::vector<CardLine> linesBelowKeys(const AccessRequest &request)

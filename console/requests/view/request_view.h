@@ -25,6 +25,8 @@ void showHeadlineOfBatch(Headline &headline, const RequestBatch &batch, const Na
 /// These return the key table, and the facts that follow it.
 [[nodiscard]] std::vector<CardLine> linesOfKeys(const api::AccessRequest &request);
 [[nodiscard]] std::vector<CardLine> linesBelowKeys(const api::AccessRequest &request);
+/// Returns the key table as text, for a list of requests. Empty unless the request has a plain key.
+[[nodiscard]] Sentence plainKeyTableOf(const api::AccessRequest &request);
 
 class RequestView final : public QWidget
 {

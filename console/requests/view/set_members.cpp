@@ -1,6 +1,7 @@
 #include "console/requests/view/set_members.h"
 
 #include "console/requests/text/decision_text.h"
+#include "console/requests/view/request_view.h"
 #include "console/style/tr.h"
 #include "shared/core/uuid_text.h"
 
@@ -15,11 +16,15 @@ namespace {
 
 Sentence keysOfMember(const AccessRequest &member)
 {
-    Sentence keys(oneLine(keysText(member)));
+    const Sentence table = plainKeyTableOf(member);
+    Sentence keys(table.text.isEmpty() ? oneLine(keysText(member)) : QString());
     if (member.correctsId)
         keys.addItem(tr("corrected"));
     if (member.colleagueComment)
         keys.addItem(tr("has a comment"), Emphasis::Caution);
+    // The table includes the findings.
+    if (!table.text.isEmpty())
+        return keys.add(keys.text.isEmpty() ? QString() : u"\n"_s).append(table);
     if (!member.valueChecks)
         return keys;
     for (const api::ValueFinding &finding : member.valueChecks->findings)

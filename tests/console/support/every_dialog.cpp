@@ -12,6 +12,7 @@
 #include "console/identity/people.h"
 #include "console/identity/set_password_dialog.h"
 #include "console/identity/trusts.h"
+#include "console/inventory/compare_dialog.h"
 #include "console/inventory/secret_content.h"
 #include "console/inventory/secret_history_dialog.h"
 #include "console/inventory/stores.h"
@@ -59,6 +60,8 @@ void addOfSecret(std::vector<std::unique_ptr<QDialog>> &dialogs, ConsoleFixture 
         form->startAt(secret, console::requestAbout(secret, type));
         dialogs.push_back(std::move(form));
     }
+    add<console::CompareDialog>(dialogs, session, secret.shownName(),
+                                std::vector<api::SecretDetails>());
     add<console::DeleteSecretDialog>(dialogs, session, secret,
                                      console::requestAbout(secret, api::RequestType::Patch));
     dialogs.emplace_back(
