@@ -56,6 +56,13 @@ void PlayedVault::write(const QString &ref, const QStringList &keys)
     ++m_secrets[ref].version;
 }
 
+void PlayedVault::writeSettings(const QString &ref, const QMap<QString, QString> &plain,
+                                const QStringList &hiddenKeys)
+{
+    write(ref, plain.keys() + hiddenKeys);
+    m_secrets[ref].plainValues = plain;
+}
+
 void PlayedVault::discover()
 {
     successOf(m_broker.post(u"/api/v1/jobs"_s, u"admin"_s,
@@ -70,10 +77,17 @@ QJsonObject PlayedVault::stateOf(const QString &ref) const
     const auto secret = m_secrets.find(ref);
     if (secret == m_secrets.end())
         return {{u"exists"_s, false}};
-    return {{u"exists"_s, true},
-            {u"version"_s, QString::number(secret->second.version)},
-            {u"form"_s, u"keys"_s},
-            {u"keys"_s, QJsonArray::fromStringList(secret->second.keys)}};
+    QJsonObject state{{u"exists"_s, true},
+                      {u"version"_s, QString::number(secret->second.version)},
+                      {u"form"_s, u"keys"_s},
+                      {u"keys"_s, QJsonArray::fromStringList(secret->second.keys)}};
+    QJsonArray values;
+    for (const auto &[key, text] : secret->second.plainValues.asKeyValueRange())
+        values.append(
+            QJsonObject{{u"key_name"_s, key}, {u"text"_s, text}, {u"type"_s, u"string"_s}});
+    if (!values.isEmpty())
+        state.insert(u"plain_values"_s, values);
+    return state;
 }
 
 QJsonObject PlayedVault::list(const QJsonObject &job)

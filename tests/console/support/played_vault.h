@@ -20,6 +20,10 @@ public:
     /// Writes the secret past the broker.
     void write(const QString &ref, const QStringList &keys);
 
+    /// Like `write`, with values that the agent reports as plain. Changes don't update them.
+    void writeSettings(const QString &ref, const QMap<QString, QString> &plain,
+                       const QStringList &hiddenKeys = {});
+
     /// What a read returns for these keys of any secret. Other keys have the value `v`.
     void setValues(const QMap<QString, QByteArray> &values) { m_values = values; }
 
@@ -50,6 +54,7 @@ private:
     struct Secret
     {
         QStringList keys = {};
+        QMap<QString, QString> plainValues = {};
         int version = 0;
     };
 
