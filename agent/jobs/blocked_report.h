@@ -8,8 +8,8 @@
 
 namespace sb::agent {
 
-/// Removes all key names from the report if they may have caused `error`. Returns true if that
-/// changed the report, so that it's worth sending again.
+/// Removes all key names from the report, and with them the plain values, if they may have caused
+/// `error`. Returns true if that changed the report, so that it's worth sending again.
 [[nodiscard]] inline bool dropKeyNamesAfter(const client::ApiError &error,
                                             client::JobReport &report)
 {

@@ -192,7 +192,8 @@ Result<JobResult> inspect(const JobTools &tools, const ParsedJob &job, JobState 
                                .secretRef = job.payload.inspectedRef,
                                .config = wanted->target.config},
                     .provider = wanted->provider,
-                    .latest = latestVersionIn(job.payload)};
+                    .latest = latestVersionIn(job.payload),
+                    .plainKeys = job.payload.plainKeys};
     if (const QString &known = job.payload.knownVersion; !known.isEmpty()) {
         const auto isKnown = retryProvider<bool>(tools.random, stop, [&] {
             return work.provider->isAtVersion(work.target, known, stop);

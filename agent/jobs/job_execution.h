@@ -67,6 +67,8 @@ struct JobTools
     /// before each attempt to write or send a value.
     std::function<core::Result<void>()> checkAllowed = [] { return core::Result<void>(); };
     bool reportsKeyNames = false;
+    /// Returns false if the current lock file doesn't allow unsigned reads of the job's secret.
+    std::function<bool()> mayReportValues = [] { return true; };
     /// Null for a job without an order.
     SignedJob *order = nullptr;
 };

@@ -3,6 +3,8 @@
 #include "agent/providers/retry.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/replica_lag.h"
+#include "shared/api/store_rules.h"
+#include "shared/checks/plain_settings.h"
 #include "shared/contract/limits.h"
 #include "shared/core/clock.h"
 #include "shared/core/wording.h"
@@ -32,6 +34,51 @@ std::optional<client::SecretState> stateOfRead(const JobTools &tools, const Work
     if (stored.isOnlyName && tools.reportsKeyNames)
         state.keys = QStringList();
     return state;
+}
+
+/// Returns the values of `keys` in a secret with this outline. Returns none for binary content, and
+/// for malformed JSON, which can hold keys that aren't listed.
+std::vector<Bundle::Value> textValuesOf(const QStringList &keys, const StoredSecret &before,
+                                        const core::SecretBytes &content, const Outline &outline)
+{
+    std::vector<Bundle::Value> values;
+    if (outline.form == "keys"_L1) {
+        const auto bundle =
+            outline.bytes ? Bundle::parse(*outline.bytes) : Bundle::parse(content, before.values);
+        if (bundle)
+            values = bundle->values(keys);
+    } else if (outline.form == "text"_L1 && outline.bytes && outline.jsonError.isEmpty()) {
+        values.push_back(
+            {.key = api::keyOfPlainSecret.toString(), .bytes = outline.bytes->clone()});
+    }
+    return values;
+}
+
+/// Returns the secret's listed keys, each with its value unless that stays hidden.
+std::map<QString, std::optional<api::PlainValue>>
+plainValuesOf(const JobTools &tools, const Work &work, const StoredSecret &before,
+              const core::SecretBytes &content, const Outline &outline)
+{
+    std::map<QString, std::optional<api::PlainValue>> reported;
+    QStringList listed;
+    for (const QString &key : outline.keys) {
+        if (checks::isListedKey(work.plainKeys, key, work.target.secretRef,
+                                outline.form != "keys"_L1)) {
+            listed.append(key);
+            reported.emplace(key, std::nullopt);
+        }
+    }
+    if (listed.isEmpty() || !tools.mayReportValues())
+        return reported;
+    const api::ValueType stringType =
+        before.exists ? before.stringType
+                      : work.target.unencryptedType.value_or(api::ValueType::String);
+    for (const Bundle::Value &value : textValuesOf(listed, before, content, outline)) {
+        const api::ValueType type = value.type.value_or(api::ValueType::String);
+        reported.at(value.key) = checks::plainValueOf(
+            value.bytes.view(), type == api::ValueType::String ? stringType : type);
+    }
+    return reported;
 }
 
 /// Returns whether to read the secret again, because a replica may not have the latest version yet.
@@ -104,7 +151,8 @@ Result<Work> workFrom(const JobTools &tools, const ParsedJob &job)
                          .dueAt = payload.dueAt,
                          .restoredVersion = payload.undo ? payload.undo->versionBefore : QString()},
               .keys = payload.keys.value_or(QStringList()),
-              .latest = latestVersionIn(payload)};
+              .latest = latestVersionIn(payload),
+              .plainKeys = payload.plainKeys};
     if (job.jobType == "patch"_L1)
         work.target.patchedKeys = work.keys;
     work.target.isWhole = work.keys.size() == 1 && api::isValueKey(type, work.keys.front());
@@ -171,6 +219,8 @@ client::SecretState stateOf(const JobTools &tools, const Work &work, const Store
     if (auto outline = work.provider->outlineOf(work.target, before, content)) {
         state.form = outline->form;
         if (tools.reportsKeyNames) {
+            if (!tools.order && !work.plainKeys.isEmpty())
+                state.plainValues = plainValuesOf(tools, work, before, content, *outline);
             state.keys = reportableKeys(std::move(outline->keys));
             state.jsonError = outline->jsonError;
         }

@@ -23,6 +23,7 @@ struct Work
     QStringList keys = {};
     /// Only set in a store with numbered versions.
     std::optional<api::LatestVersion> latest = {};
+    QStringList plainKeys = {};
     BootClock::time_point startedAt = BootClock::now();
 };
 

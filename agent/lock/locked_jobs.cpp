@@ -57,6 +57,14 @@ Result<void> checkUnsigned(const lock::LockFile &file, const Stores &stores, con
     return {};
 }
 
+/// A plain value reaches the server without a signed order, so it counts as an unsigned read.
+bool allowsUnsignedRead(const lock::LockFile &file, const Stores &stores, const ParsedJob &job)
+{
+    const auto secret = secretOfJob(stores, job);
+    const lock::Place *place = secret ? file.placeOf(*secret) : nullptr;
+    return place && !place->isLocked() && place->unsignedJobs.contains("read"_L1);
+}
+
 } // namespace
 
 Result<JobResult> executeUnderLock(LockGuard &guard, const JobTools &tools, const ParsedJob &job,
@@ -76,6 +84,10 @@ Result<JobResult> executeUnderLock(LockGuard &guard, const JobTools &tools, cons
     guarded.checkAllowed = [&]() -> Result<void> {
         const auto now = guard.current();
         return now ? checkUnsigned(*now, tools.stores, job) : failure(now);
+    };
+    guarded.mayReportValues = [&] {
+        const auto now = guard.current();
+        return now && allowsUnsignedRead(*now, tools.stores, job);
     };
     return executeJob(guarded, job, state, stop);
 }

@@ -153,10 +153,12 @@ Result<SecretBytes> CloudProvider::bytesOf(const StoredSecret &before,
 std::optional<Outline> CloudProvider::outlineOf(const Target &, const StoredSecret &before,
                                                 const SecretBytes &content) const
 {
-    const auto bytes = bytesOf(before, content);
+    auto bytes = bytesOf(before, content);
     if (!bytes)
         return std::nullopt;
-    return outlineOfBytes(*bytes, !codec::isPlainText(bytes->view()));
+    Outline outline = outlineOfBytes(*bytes, !codec::isPlainText(bytes->view()));
+    outline.bytes = std::move(*bytes);
+    return outline;
 }
 
 std::optional<Settled> CloudProvider::awaitLostWrite(const Target &target, const QString &version,

@@ -2,6 +2,7 @@
 
 #include "shared/api/key_forms.h"
 #include "shared/api/store_rules.h"
+#include "shared/api/typed_value.h"
 #include "shared/codec/value_hints.h"
 
 #include <algorithm>
@@ -44,6 +45,13 @@ bool isListedKey(const QStringList &plainKeys, const QString &key, const QString
 
 std::optional<api::PlainValue> plainValueOf(std::string_view bytes, api::ValueType type)
 {
+    std::optional<core::SecretBytes> json;
+    if (!api::isString(type)) {
+        json = api::nonStringJson(core::SecretBytes::copyOf(bytes));
+        if (!json || api::typeOfJson(json->view()) != type)
+            return std::nullopt;
+        bytes = json->view();
+    }
     if (std::cmp_greater(bytes.size(), api::maxPlainValueBytes) || !codec::isPlainText(bytes))
         return std::nullopt;
     // By default, Qt would drop a byte order mark, and two different values would look the same.

@@ -14,7 +14,9 @@ namespace sb::checks {
                                const QString &secretRef, bool isOneValue);
 
 /// The safety net for the value of a listed key. Returns nullopt if the value must stay hidden,
-/// because it's binary, is too long, or contains a PEM block or a URL with a password.
+/// because it's binary, is too long, or contains a PEM block or a URL with a password. A value of
+/// another type than a string is returned as compact JSON, and stays hidden if it isn't of that
+/// type.
 [[nodiscard]] std::optional<api::PlainValue> plainValueOf(std::string_view bytes,
                                                           api::ValueType type);
 

@@ -207,6 +207,18 @@ void writeStores(JsonWriter &json, const std::vector<ServedStore> &stores)
     json.endArray();
 }
 
+void writePlainValues(JsonWriter &json, const SecretState &state)
+{
+    json.key(u"plain_values").beginArray();
+    for (const auto &[key, value] : state.plainValues) {
+        json.beginObject().field(u"key_name", key);
+        if (value)
+            json.field(u"text", value->text).field(u"type", value->type.text());
+        json.endObject();
+    }
+    json.endArray();
+}
+
 void writeState(JsonWriter &json, QStringView member, const std::optional<SecretState> &state)
 {
     if (!state)
@@ -222,6 +234,9 @@ void writeState(JsonWriter &json, QStringView member, const std::optional<Secret
         .fieldIfPresent(u"json_error", state->jsonError);
     if (state->keys)
         json.field(u"keys", *state->keys);
+    // The server only keeps current values.
+    if (state->keys && !state->plainValues.empty() && member != "secret_before"_L1)
+        writePlainValues(json, *state);
     json.endObject();
 }
 

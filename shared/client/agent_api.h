@@ -110,7 +110,8 @@ struct SecretState
     /// For a store without `versionCreatedAt`: when the secret was last modified.
     std::optional<core::Timestamp> updatedAt = {};
     std::optional<core::Timestamp> expiresAt = {};
-    /// The secret's keys that the job lists as plain. A value is unset if it stays hidden.
+    /// The secret's keys that the job lists as plain. A value is unset if it stays hidden. They're
+    /// only sent along with `keys`.
     std::map<QString, std::optional<api::PlainValue>> plainValues = {};
 };
 

@@ -534,6 +534,18 @@ private Q_SLOTS:
              {"GetParameter", "GetParameters", "GetParametersByPath", "GetParameterHistory"})
             QVERIFY2(m_aws->calls(operation).empty(), operation);
     }
+
+    void plainValueHasTheParametersType()
+    {
+        m_aws->put(m_db, "a,b", {{u"Type"_s, u"StringList"_s}});
+        const QUuid job =
+            m_fixture->plane.addPatch(m_type, m_db, {{.key = u"value"_s, .value = "a,c"}});
+        m_fixture->plane.addToPayload(job, u"plain_keys"_s, QJsonArray{u"DB"_s});
+        const QJsonObject expected{{u"key_name"_s, u"value"_s},
+                                   {u"text"_s, u"a,c"_s},
+                                   {u"type"_s, u"unencrypted_string_list"_s}};
+        QCOMPARE(endOf(job).secret.value("plain_values"_L1).toArray(), QJsonArray{expected});
+    }
 };
 
 QTEST_GUILESS_MAIN(TestAgentParameters)

@@ -38,6 +38,13 @@ QJsonObject stateWith(const QString &version, const QStringList &keys,
             {u"keys"_s, QJsonArray::fromStringList(keys)}};
 }
 
+QByteArray plainValuesIn(const JobEnd &end)
+{
+    if (end.status != "succeeded"_L1)
+        return end.error.toUtf8();
+    return QJsonDocument(end.secret["plain_values"_L1].toArray()).toJson(QJsonDocument::Compact);
+}
+
 /// An agent with four empty stores without a name.
 struct FourStores : AgentFixture
 {
@@ -88,11 +95,28 @@ struct FourStores : AgentFixture
         return endOf(job);
     }
 
+    /// Runs the job with a list of plain keys. It stops the agent afterwards, which could otherwise
+    /// claim the next job before that has its list.
+    JobEnd runListing(const QUuid &job)
+    {
+        plane.addToPayload(job, u"plain_keys"_s, QJsonArray{u"LEVEL"_s, u"URL"_s, u"ABSENT"_s});
+        agent = std::make_unique<AgentProcess>(variables, arguments);
+        JobEnd end = endOf(job);
+        agent.reset();
+        return end;
+    }
+
+    QUuid addInspection(const QString &type, const QString &ref = shopDb,
+                        const QJsonObject &config = {})
+    {
+        return plane.addJob(u"discover"_s, {{u"target_provider_type"_s, type},
+                                            {u"target_provider_config"_s, config},
+                                            {u"secret_ref"_s, ref}});
+    }
+
     JobEnd inspect(const QString &type, const QString &ref = shopDb, const QJsonObject &config = {})
     {
-        return run(plane.addJob(u"discover"_s, {{u"target_provider_type"_s, type},
-                                                {u"target_provider_config"_s, config},
-                                                {u"secret_ref"_s, ref}}));
+        return run(addInspection(type, ref, config));
     }
 
     JobEnd patch(const QString &type, const QString &key, const QByteArray &value = "new",
@@ -157,6 +181,7 @@ struct FourStores : AgentFixture
     AwsSecretsServer aws;
     KubernetesServer cluster;
     QTemporaryFile kubeconfig;
+    QStringList arguments;
 };
 
 void addStoreTypes()
@@ -347,6 +372,86 @@ private Q_SLOTS:
         QCOMPARE(leftOut, (QStringList{u"..json"_s, deep, u"shop/.json"_s}));
         m_stores->vault.put("kv/data/" + deep.toLatin1() + 'x', "{}");
         QCOMPARE(m_stores->discover(u"vault"_s).value(u"not_listed"_s).toArray(), QJsonArray{deep});
+    }
+
+    void everyJobReportsOnlyListedValues_data() { addStoreTypes(); }
+
+    void everyJobReportsOnlyListedValues()
+    {
+        QFETCH(const QString, type);
+        m_stores->put(type, {u"HIDDEN"_s});
+        const auto patched = m_stores->runListing(m_stores->plane.addPatch(
+            type, shopDb,
+            {{.key = u"LEVEL"_s, .value = "info"},
+             {.key = u"URL"_s, .value = "pg://app:canary-of-content@db"}}));
+        const QByteArray expected = R"([{"key_name":"LEVEL","text":"info","type":"string"},)"
+                                    R"({"key_name":"URL"}])";
+        QCOMPARE(plainValuesIn(patched), expected);
+        const JobEnd again = m_stores->runListing(
+            m_stores->plane.addPatch(type, shopDb, {{.key = u"OTHER"_s, .value = "x"}}));
+        QCOMPARE(plainValuesIn(again), expected);
+        QVERIFY(!again.secretBefore.contains("plain_values"_L1));
+        QCOMPARE(plainValuesIn(
+                     m_stores->runListing(m_stores->plane.addRead(type, shopDb, {u"OTHER"_s}))),
+                 expected);
+        QCOMPARE(plainValuesIn(m_stores->runListing(m_stores->addInspection(type))), expected);
+        QVERIFY(!m_stores->inspect(type).secret.contains("plain_values"_L1));
+    }
+
+    void plainValuesKeepTypesAndMatchSingleValuesByName()
+    {
+        const auto reportedFor = [&](const QString &ref, const QByteArray &content) {
+            m_stores->aws.put(ref, content);
+            return plainValuesIn(m_stores->runListing(m_stores->addInspection(u"aws-sm"_s, ref)));
+        };
+        QCOMPARE(reportedFor(shopDb, R"({"LEVEL": 1.50, "URL": [1, "a"], "level": "x"})"),
+                 R"([{"key_name":"LEVEL","text":"1.50","type":"number"},)"
+                 R"({"key_name":"URL","text":"[1,\"a\"]","type":"array"}])");
+        QCOMPARE(reportedFor(u"shop/level"_s, "info"),
+                 R"([{"key_name":"value","text":"info","type":"string"}])");
+        QCOMPARE(reportedFor(u"level/token"_s, "canary-of-content"), "[]");
+        QCOMPARE(reportedFor(u"shop/level"_s, R"({"value": "canary-of-content"})"), "[]");
+        QCOMPARE(reportedFor(u"shop/level"_s, R"({"TOKEN": "canary-of-content",})"),
+                 R"([{"key_name":"value"}])");
+    }
+
+    void noPlainValuesAreSentWithoutKeyNames()
+    {
+        m_stores->variables[u"SB_REPORT_KEY_NAMES"_s] = u"false"_s;
+        m_stores->put(u"file"_s, {u"LEVEL"_s});
+        const JobEnd end = m_stores->runListing(
+            m_stores->plane.addPatch(u"file"_s, shopDb, {{.key = u"URL"_s, .value = "x"}}));
+        QCOMPARE(end.status, u"succeeded"_s);
+        QCOMPARE(plainValuesIn(end), "[]");
+    }
+
+    /// The scripted server asks for the values regardless of the lock file.
+    void lockFileMustAllowUnsignedReadsOfPlainValues()
+    {
+        const QTemporaryDir folder;
+        QFile lock(folder.filePath(u"lock.yaml"_s));
+        const auto allow = [&](const QByteArray &jobs) {
+            const QByteArray text = "places: [{provider_type: file, unsigned: [" + jobs + "]}]\n";
+            const bool isWritten = lock.open(QIODevice::WriteOnly) &&
+                                   lock.write(text) == text.size() &&
+                                   lock.setPermissions(QFile::ReadOwner | QFile::WriteOwner);
+            lock.close();
+            return isWritten;
+        };
+        QVERIFY(allow("patch"));
+        m_stores->writeSecret(shopDb, R"({"LEVEL": "canary-of-content"})");
+        m_stores->arguments = {u"--lock"_s, lock.fileName()};
+        const QString file = u"file"_s;
+        QCOMPARE(plainValuesIn(m_stores->runListing(m_stores->addInspection(file))),
+                 R"([{"key_name":"LEVEL"}])");
+        QCOMPARE(plainValuesIn(m_stores->runListing(
+                     m_stores->plane.addPatch(file, shopDb, {{.key = u"URL"_s, .value = "x"}}))),
+                 R"([{"key_name":"LEVEL"},{"key_name":"URL"}])");
+
+        QVERIFY(allow("read"));
+        m_stores->writeSecret(shopDb, R"({"LEVEL": "info"})");
+        QCOMPARE(plainValuesIn(m_stores->runListing(m_stores->addInspection(file))),
+                 R"([{"key_name":"LEVEL","text":"info","type":"string"}])");
     }
 
     /// A read would make the secret look used in AWS.
