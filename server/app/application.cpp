@@ -404,6 +404,7 @@ void Application::Parts::startSweepers()
     addDatabaseUserSweeper(all, m_unitOfWork, times.jobsRecovery);
     addAgentSweepers(all, m_unitOfWork, times.agentsStaleAfter, times.agentsStale);
     addInventorySweepers(all, m_unitOfWork, times.secretsStaleAfter, times.secretsStale);
+    addPlainValueSweeper(all, m_unitOfWork, set.plainSettings, times.secretsStale);
     addStoreSweeper(all, m_unitOfWork, times.discover);
     addDiscoverSchedule(all, set.jobAdmin, m_config.discoverTargets,
                         times.discover.value_or(std::chrono::hours(1)));

@@ -115,7 +115,7 @@ void addApiRoutes(handlers::Routes &routes, ServiceSet &set)
         addMetricsRoute(routes, set.metricsText, true);
     addOpenApiRoute(routes);
     addAuditRoutes(routes, set.auditQuery, set.unitOfWork, set.authentication);
-    addReportRoutes(routes, set.unitOfWork, set.passwordLogins);
+    addReportRoutes(routes, set.reports);
     addEventRoutes(routes, set.listenerParts, set.listeners);
     addIdentityRoutes(routes, set);
     addRequestRoutes(routes, set);

@@ -4,6 +4,7 @@
 #include "server/agents/agent_enrollment.h"
 #include "server/agents/agent_lifecycle.h"
 #include "server/audit/audit_query.h"
+#include "server/audit/report_export.h"
 #include "server/config/server_config.h"
 #include "server/events/event_feed.h"
 #include "server/events/event_listener.h"
@@ -209,7 +210,10 @@ struct ServiceSet
                                     services::recheckMergedRequests};
     services::SecretInventory secretInventory{unitOfWork};
     services::PlainSettings plainSettings{fingerprints};
-    services::SecretPages secretPages{unitOfWork};
+    services::SecretPages secretPages{unitOfWork, plainSettings};
+    services::ReportExport reports{
+        unitOfWork, passwordLogins,
+        std::bind_front(&services::PlainSettings::shownKeys, &plainSettings)};
 
     services::ValueChecker valueChecker =
         config.checksValues ? services::ValueChecker(fingerprints) : services::ValueChecker();

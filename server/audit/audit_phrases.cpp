@@ -179,6 +179,7 @@ constexpr AuditPhrase phrasesOfActions[] = {
     {u"secret.changed_outside", u"detected|detect that {secret} was changed outside Secret Broker"},
     {u"secret.due.set", u"marked|mark {secret} as never due", u"never_due"},
     {u"secret.due.set", u"changed|change the due date of {secret}"},
+    {u"secret.forget_values", u"deleted|delete the stored plain values of {#count:secret}"},
     {u"secret.inspect", u"asked|ask an agent to list the keys in {secret}"},
     {u"secret.place", u"found|find the store for {#count:secret}"},
     {u"secret.watch.set", u"changed|change how {secret} is monitored", u"status=denied"},

@@ -34,7 +34,8 @@ SecretPast secretPastFrom(const Row &row)
                       .isMissing = row.flag("is_missing"_L1),
                       .version = row.text("version"_L1),
                       .reportedAt = row.optionalTime("reported_at"_L1),
-                      .changedAt = row.optionalTime("changed_at"_L1)};
+                      .changedAt = row.optionalTime("changed_at"_L1),
+                      .hasPlainValues = row.flag("has_plain_values"_L1)};
     const QStringList keys = row.text("key_names"_L1).split(u'\n', Qt::SkipEmptyParts);
     if (!row.isNull("key_names"_L1) && keys.size() == row.integer("key_count"_L1))
         secret.keys = keys;
@@ -113,6 +114,7 @@ std::vector<SecretPast> known_values::listSecrets(Transaction &tx, const Exposed
                s.store_id IS NOT NULL OR s.cluster_name <> '' OR s.provider_type NOT IN (SELECT provider_type FROM stores) AS has_store,
                s.status = 'missing' AS is_missing, s.version,
                nullif(s.known_until, '-infinity') AS reported_at, s.changed_at, s.key_names, s.key_count,
+               s.plain_values IS NOT NULL AS has_plain_values,
                to_jsonb(ARRAY(SELECT sb_us(c.noticed_at)::text FROM secrets o JOIN outside_changes c ON c.secret_id = o.id
                               WHERE o.provider_type = s.provider_type AND o.secret_ref = s.secret_ref
                                 AND coalesce(o.merged_into, o.id) = s.id)) AS outside_changes

@@ -70,6 +70,8 @@ struct SecretPast
     std::optional<core::Timestamp> changedAt = {};
     /// The secret's key names. Unset unless the server knows all of them.
     std::optional<QStringList> keys = {};
+    /// True if the server stores plain values of the secret.
+    bool hasPlainValues = false;
     /// When outside changes were detected. These are only recorded for monitored secrets.
     std::vector<core::Timestamp> outsideChanges = {};
     /// Oldest first. Reads by other users may be omitted.

@@ -161,11 +161,22 @@ Result<std::vector<domain::SecretPast>> loadHistories(Transaction &tx,
     }
 }
 
+QSet<QUuid> idsWithPlainValues(const std::vector<domain::SecretPast> &secrets)
+{
+    QSet<QUuid> ids;
+    for (const domain::SecretPast &secret : secrets) {
+        if (secret.hasPlainValues)
+            ids.insert(secret.id);
+    }
+    return ids;
+}
+
 /// Builds one page of the known-values report. The first page processes all secrets, because its
 /// summary needs the totals.
 Result<KnownValuesPage> knownValuesPageOf(Transaction &tx,
                                           const storage::ExposedUsers &exposedUsers,
-                                          const domain::KeyPageRequest &page)
+                                          const domain::KeyPageRequest &page,
+                                          const FindShownKeys &findShownKeys)
 {
     constexpr std::size_t maxSecretsAtOnce = 100;
     std::size_t secretsAtOnce = maxSecretsAtOnce;
@@ -184,8 +195,13 @@ Result<KnownValuesPage> knownValuesPageOf(Transaction &tx,
             return failure(some);
         at += some->size();
         secretsAtOnce = std::min(2 * some->size(), maxSecretsAtOnce);
+        const auto shownKeys = findShownKeys(tx, idsWithPlainValues(*some));
         for (const domain::SecretPast &secret : *some) {
             auto rows = namedRowsOf(secret, exposedUsers, names, page.after);
+            // Listing a key isn't enough to omit it, because its value may still be hidden.
+            std::erase_if(rows, [&](const api::KnownValue &row) {
+                return shownKeys.value(secret.id).contains(row.key);
+            });
             if (found.report.summary)
                 domain::addToSummary(*found.report.summary, rows);
             if (!isFull())
@@ -301,7 +317,7 @@ Result<KnownValuesPage> ReportExport::knownValues(const domain::CallContext &cal
     if (const auto audited = audit(call, event, !page.after && page.isFirstBatch); !audited)
         return failure(audited);
     return m_unitOfWork.read([&](Transaction &tx) -> Result<KnownValuesPage> {
-        auto found = knownValuesPageOf(tx, exposedUsers, page);
+        auto found = knownValuesPageOf(tx, exposedUsers, page, m_findShownKeys);
         if (!found)
             return found;
         api::KnownValueReport &report = found->report;

@@ -6,6 +6,11 @@
 #include "server/audit/report_repository.h"
 #include "server/platform/transactions/unit_of_work.h"
 
+#include <functional>
+
+#include <QHash>
+#include <QSet>
+
 namespace sb::services {
 
 template <typename Row, typename Cursor> struct ReportPage
@@ -26,11 +31,17 @@ struct KnownValuesPage
     std::optional<QStringList> next = {};
 };
 
+/// Returns the keys of each secret whose current values are shown as plain settings.
+using FindShownKeys =
+    std::function<QHash<QUuid, QStringList>(storage::Transaction &, const QSet<QUuid> &secretIds)>;
+
 class ReportExport
 {
 public:
-    ReportExport(const UnitOfWork &unitOfWork, domain::PasswordLogins passwordLogins)
-        : m_unitOfWork(unitOfWork), m_passwordLogins(std::move(passwordLogins))
+    ReportExport(const UnitOfWork &unitOfWork, domain::PasswordLogins passwordLogins,
+                 FindShownKeys findShownKeys)
+        : m_unitOfWork(unitOfWork), m_passwordLogins(std::move(passwordLogins)),
+          m_findShownKeys(std::move(findShownKeys))
     {}
 
     [[nodiscard]] core::Result<AccessReportPage> access(const domain::CallContext &call,
@@ -53,6 +64,7 @@ private:
 
     const UnitOfWork &m_unitOfWork;
     domain::PasswordLogins m_passwordLogins;
+    FindShownKeys m_findShownKeys;
 };
 
 } // namespace sb::services

@@ -50,11 +50,8 @@ Response respondWithReport(const Request &request, const Wanted &wanted, const L
 
 } // namespace
 
-void addReportRoutes(Routes &routes, const services::UnitOfWork &unitOfWork,
-                     const domain::PasswordLogins &passwordLogins)
+void addReportRoutes(Routes &routes, const services::ReportExport &reports)
 {
-    const services::ReportExport reports(unitOfWork, passwordLogins);
-
     routes.get(paths::accessReport,
                {.permission = permissions::auditRead,
                 .query = {names::projectId, api::onlyWarningsQuery, names::limit, names::cursor}},

@@ -1,12 +1,9 @@
 #pragma once
 
-namespace sb::domain {
-struct PasswordLogins;
-} // namespace sb::domain
-
 namespace sb::services {
 class AuditQuery;
 class Authentication;
+class ReportExport;
 class UnitOfWork;
 } // namespace sb::services
 
@@ -17,7 +14,6 @@ class Routes;
 void addAuditRoutes(Routes &routes, const services::AuditQuery &query,
                     const services::UnitOfWork &unitOfWork,
                     const services::Authentication &authentication);
-void addReportRoutes(Routes &routes, const services::UnitOfWork &unitOfWork,
-                     const domain::PasswordLogins &passwordLogins);
+void addReportRoutes(Routes &routes, const services::ReportExport &reports);
 
 } // namespace sb::handlers

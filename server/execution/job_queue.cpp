@@ -17,6 +17,7 @@
 #include "server/requests/values/secret_wrap_repository.h"
 #include "shared/api/job_payload.h"
 
+#include <algorithm>
 #include <ranges>
 
 namespace sb::services {
@@ -61,11 +62,35 @@ void addVersionsToPayload(api::Job &job, const storage::ClaimFacts &facts)
         job.payload.insert(member, json.value(member));
 }
 
+/// Asks for the secrets' plain values. An inspection must then read a known version again, unless
+/// the server has them all.
+void addPlainKeysToPayloads(Transaction &tx, const PlainSettings &plainSettings,
+                            std::vector<api::Job> &jobs)
+{
+    QSet<QUuid> secretIds;
+    for (const api::Job &job : jobs) {
+        if (job.secretId)
+            secretIds.insert(*job.secretId);
+    }
+    const auto secrets = plainSettings.load(tx, secretIds);
+    for (api::Job &job : jobs) {
+        const domain::CurrentValues secret = secrets.value(job.secretId.value_or(QUuid()));
+        if (secret.plainKeys.isEmpty() || job.payload.contains("order"_L1))
+            continue;
+        job.payload.insert("plain_keys"_L1, QJsonArray::fromStringList(secret.plainKeys));
+        if (secret.lacksListedValue())
+            job.payload.remove("known_version"_L1);
+    }
+}
+
 /// Claims jobs, and adds to their payloads what is only known now.
-MaybeAudited<std::vector<NewClaim>> claimJobs(Transaction &tx, const storage::Claimer &claimer)
+MaybeAudited<std::vector<NewClaim>> claimJobs(Transaction &tx, const storage::Claimer &claimer,
+                                              const PlainSettings *plainSettings)
 {
     std::vector<api::Job> jobs = storage::jobs::claim(tx, claimer);
     const auto allFacts = storage::newer_values::findForClaims(tx, jobs);
+    if (plainSettings && std::ranges::any_of(allFacts, &storage::ClaimFacts::mayHavePlainKeys))
+        addPlainKeysToPayloads(tx, *plainSettings, jobs);
     QHash<QUuid, bool> isSetChanged;
     MaybeAudited<std::vector<NewClaim>> claimed;
     for (auto &&[job, facts] : std::views::zip(jobs, allFacts)) {
@@ -120,7 +145,7 @@ Result<std::vector<api::Job>> JobQueue::claimSeveral(const domain::CallContext &
         try {
             const auto claims = m_unitOfWork.write(
                 call, [&](Transaction &tx) -> Result<MaybeAudited<std::vector<NewClaim>>> {
-                    return claimJobs(tx, claimer);
+                    return claimJobs(tx, claimer, m_plainSettings);
                 });
             if (!claims)
                 return failure(claims);

@@ -4,6 +4,7 @@
 #include "server/agents/job_repository.h"
 #include "server/agents/job_state.h"
 #include "server/gitops/gitops_fan_out.h"
+#include "server/inventory/plain_settings.h"
 #include "server/inventory/secret_state.h"
 #include "server/platform/transactions/unit_of_work.h"
 #include "server/requests/request_transitions.h"
@@ -67,6 +68,8 @@ struct JobOutcome
     /// The state of the secret before a patch was written, and at the end of the job.
     std::optional<domain::SecretState> secretBefore = {};
     std::optional<domain::SecretState> secret = {};
+    /// The plain values in `secret`, as the agent sent them.
+    domain::PlainValues plainValues = {};
     /// The keys that a patch set to the value they already had. Only the known-values report may
     /// use this list.
     std::optional<QStringList> unchangedKeys = {};
@@ -107,8 +110,11 @@ class JobQueue
 {
 public:
     /// `fanOut` observes the rollouts of executed patches. It is nullptr when GitOps is off.
-    JobQueue(const UnitOfWork &unitOfWork, JobLimits limits, const GitopsFanOut *fanOut = nullptr)
-        : m_unitOfWork(unitOfWork), m_limits(limits), m_fanOut(fanOut)
+    /// Without `plainSettings`, plain values are neither asked for nor stored.
+    JobQueue(const UnitOfWork &unitOfWork, JobLimits limits, const GitopsFanOut *fanOut = nullptr,
+             const PlainSettings *plainSettings = nullptr)
+        : m_unitOfWork(unitOfWork), m_limits(limits), m_fanOut(fanOut),
+          m_plainSettings(plainSettings)
     {}
 
     /// Claims the oldest jobs that the calling agent may run, wants and has room for. Extends the
@@ -193,6 +199,7 @@ private:
     const UnitOfWork &m_unitOfWork;
     JobLimits m_limits;
     const GitopsFanOut *m_fanOut;
+    const PlainSettings *m_plainSettings;
 };
 
 } // namespace sb::services

@@ -50,6 +50,26 @@ std::optional<domain::SecretState> stateAt(ObjectReader &outer, QStringView memb
     return state;
 }
 
+/// Parses `secret.plain_values`. A value of an unknown type stays hidden.
+domain::PlainValues plainValuesIn(ObjectReader &outer)
+{
+    domain::PlainValues values;
+    const auto secret = outer.object(u"secret");
+    const auto entries = secret ? secret->member(u"plain_values") : std::nullopt;
+    if (!entries || !entries->isArray())
+        return values;
+    for (const codec::JsonNode &entry : entries->elements()) {
+        ObjectReader reader(entry, Strictness::Lenient);
+        auto &value = values[reader.requiredText(u"key_name")];
+        const auto text = reader.text(u"text");
+        const auto type = api::fromName<api::ValueType>(reader.text(u"type").value_or(QString()));
+        if (text && type)
+            value = api::PlainValue{.text = *text, .type = *type};
+        api::passOn(outer, reader.finish());
+    }
+    return values;
+}
+
 /// Reads the rest of the body, and finishes `reader`.
 services::JobOutcome outcomeFrom(ObjectReader &reader)
 {
@@ -63,6 +83,7 @@ services::JobOutcome outcomeFrom(ObjectReader &reader)
                                  .wroteNothing = reader.boolean(u"wrote_nothing").value_or(false),
                                  .secretBefore = stateAt(reader, u"secret_before"),
                                  .secret = stateAt(reader, u"secret"),
+                                 .plainValues = plainValuesIn(reader),
                                  .unchangedKeys = reader.textList(u"unchanged_keys")};
     // The known-values report loads this list for every change to a secret.
     constexpr qsizetype maxUnchangedBytes = 64 * 1024;

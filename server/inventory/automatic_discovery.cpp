@@ -198,7 +198,7 @@ std::optional<AuditEvent> askForKeys(Transaction &tx, const domain::Caller &call
     const auto inspection = findAllowedInspection(tx, secretId, oncePerSecret, lacksValues);
     if (!inspection || takeLookup(tx, caller))
         return std::nullopt;
-    return queueInspection(tx, *inspection, oncePerSecret);
+    return queueInspection(tx, *inspection, lacksValues ? 0min : oncePerSecret);
 }
 
 core::Result<std::vector<AuditEvent>> askForValues(Transaction &tx, const domain::Caller &caller,

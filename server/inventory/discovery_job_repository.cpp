@@ -151,12 +151,14 @@ std::optional<Inspection> discovery_jobs::findInspection(Transaction &tx, const 
 {
     static const QString listAgents = selectInspections(uR"(
         s.id = ? AND (s.key_names IS NULL OR s.keys_known_at < now() - :recent * interval '1 millisecond'
-                      OR ?::boolean)
+                      OR :lacks::boolean)
         AND NOT EXISTS (SELECT FROM sync_jobs j WHERE j.discover_target = 'secret:' || s.id
-                                                  AND j.created_at > now() - :recent * interval '1 millisecond'))"_s);
+                                                  AND j.created_at > greatest(
+            now() - :recent * interval '1 millisecond',
+            (SELECT max(updated_at) FROM workflow_definitions WHERE :lacks::boolean AND plain_keys <> '[]'))))"_s);
 
-    const auto found =
-        inspectionsFrom(tx.query(listAgents, {secretId, {"recent", recent.count()}, lacksValues}));
+    const auto found = inspectionsFrom(
+        tx.query(listAgents, {secretId, {"recent", recent.count()}, {"lacks", lacksValues}}));
     return found.empty() ? std::nullopt : std::optional(found.front());
 }
 

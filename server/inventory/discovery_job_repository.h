@@ -70,8 +70,8 @@ void addListing(Transaction &tx, const QUuid &jobId, const Listing &listing);
 void setResult(Transaction &tx, const QUuid &jobId, const api::DiscoveryResult &result);
 
 /// Finds an agent to inspect the secret. Returns nullopt if no agent can, or if the keys were
-/// already requested or reported within `recent`. With `lacksValues`, a recent report doesn't
-/// count.
+/// already requested or reported within `recent`. With `lacksValues`, neither a recent report
+/// counts, nor a request from before a list of plain keys was changed.
 [[nodiscard]] std::optional<Inspection> findInspection(Transaction &tx, const QUuid &secretId,
                                                        std::chrono::milliseconds recent,
                                                        bool lacksValues);

@@ -133,6 +133,20 @@ QHash<QUuid, domain::CurrentValues> PlainSettings::load(Transaction &tx,
     return loaded;
 }
 
+QHash<QUuid, QStringList> PlainSettings::shownKeys(Transaction &tx,
+                                                   const QSet<QUuid> &secretIds) const
+{
+    QHash<QUuid, QStringList> keys;
+    for (const auto secrets = load(tx, secretIds);
+         const auto &[id, secret] : secrets.asKeyValueRange()) {
+        for (const auto &[key, value] : secret.values) {
+            if (value)
+                keys[id].append(key);
+        }
+    }
+    return keys;
+}
+
 void PlainSettings::takeReported(Transaction &tx, const api::Job &job, const QString &version,
                                  const PlainValues &reported) const
 {

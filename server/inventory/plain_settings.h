@@ -27,6 +27,9 @@ public:
     /// permission: use domain::maySeeCurrentValues.
     [[nodiscard]] QHash<QUuid, domain::CurrentValues> load(storage::Transaction &tx,
                                                            const QSet<QUuid> &secretIds) const;
+    /// Like load(), but only returns the keys that have a value.
+    [[nodiscard]] QHash<QUuid, QStringList> shownKeys(storage::Transaction &tx,
+                                                      const QSet<QUuid> &secretIds) const;
 
     /// Stores the listed values among those that the job's agent reported for `version`. Call this
     /// after the rest of the report was taken. Stores nothing if that was ignored as outdated.

@@ -51,7 +51,7 @@ int settleRows(Transaction &tx, const std::vector<Row> &locked, const std::optio
         SET store_id = r.whole_store, cluster_name = r.whole_name,
             provider_config = s.provider_config || jsonb_strip_nulls(jsonb_build_object('kvMount', r.whole_mount)) )"_s;
     static const QString mergeRows = placesOfRows + uR"(,
-            merged_into = r.main_id, status = 'unknown', is_discovered = false, version = NULL, key_names = NULL
+            merged_into = r.main_id, status = 'unknown', is_discovered = false, version = NULL, key_names = NULL, plain_values = NULL
         FROM ranked r WHERE s.id = r.id AND r.id <> r.main_id)"_s;
     static const QString placeRows = placesOfRows + uR"(
         FROM ranked r

@@ -2,6 +2,7 @@
 
 #include "server/audit/report_repository.h"
 #include "server/inventory/automatic_discovery.h"
+#include "server/inventory/plain_settings.h"
 #include "server/inventory/secret_reports.h"
 #include "server/inventory/secret_text.h"
 #include "server/inventory/team_rule.h"
@@ -17,6 +18,8 @@
 #include "shared/core/timestamp_text.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
+
+#include <algorithm>
 
 #include <QDate>
 
@@ -115,7 +118,15 @@ QString watchNoteOf(Transaction &tx, const SecretDetails &secret)
     return domain::unwatchedText(u"%1/%2"_s.arg(secret.projectName, *secret.environment));
 }
 
-Result<SecretDetails> detailsOf(Transaction &tx, const domain::Caller &caller, const QUuid &id)
+struct SecretPage
+{
+    /// Without plain values.
+    SecretDetails details = {};
+    /// True if the secret has a list of plain keys, and the caller may see their values.
+    bool showsValues = false;
+};
+
+Result<SecretPage> secretPageOf(Transaction &tx, const domain::Caller &caller, const QUuid &id)
 {
     const auto secret = findListableSecret(tx, caller, id);
     if (!secret)
@@ -161,8 +172,8 @@ Result<SecretDetails> detailsOf(Transaction &tx, const domain::Caller &caller, c
     const auto [policies, workflows] = storage::workflows::listWithPoliciesFor(tx, place);
     details.changeApprovalText = domain::approvalText(
         domain::resolvePolicy(policies, workflows, place, api::RequestType::Patch));
-    details.readApprovalText = domain::approvalText(
-        domain::resolvePolicy(policies, workflows, place, api::RequestType::Read));
+    const auto reads = domain::resolvePolicy(policies, workflows, place, api::RequestType::Read);
+    details.readApprovalText = domain::approvalText(reads);
     details.isLocked =
         domain::lockingAgentOf(storage::locks::listAt(tx, place.storeId, place.location))
             .has_value();
@@ -183,7 +194,16 @@ Result<SecretDetails> detailsOf(Transaction &tx, const domain::Caller &caller, c
             details.deleteRequestId = deletion->requestId;
     }
     details.mayEdit = domain::holdsFor(caller, permissions::projectEdit, place);
-    return details;
+    return SecretPage{.details = details,
+                      .showsValues = reads.workflow && !reads.workflow->plainKeys.isEmpty() &&
+                                     domain::maySeeCurrentValues(caller, place)};
+}
+
+domain::CurrentValues valuesOnPage(Transaction &tx, const PlainSettings &plainSettings,
+                                   const SecretPage &page)
+{
+    const QUuid id = page.details.id;
+    return page.showsValues ? plainSettings.load(tx, {id}).value(id) : domain::CurrentValues();
 }
 
 } // namespace
@@ -225,22 +245,40 @@ QHash<QUuid, domain::ScopeTarget> placesOfTeamSecrets(Transaction &tx, const dom
 
 Result<SecretDetails> SecretPages::get(const domain::CallContext &call, const QUuid &id) const
 {
-    return m_unitOfWork.read([&](Transaction &tx) { return detailsOf(tx, call.actor, id); });
+    return m_unitOfWork.read([&](Transaction &tx) -> Result<SecretDetails> {
+        auto page = secretPageOf(tx, call.actor, id);
+        if (!page)
+            return failure(page);
+        const domain::CurrentValues current = valuesOnPage(tx, m_plainSettings, *page);
+        for (api::SecretKey &key : page->details.keys) {
+            if (!current.isListed(key.name))
+                continue;
+            key.value = current.valueOf(key.name);
+            key.valueText = key.value ? domain::plainValueText(*key.value)
+                                      : api::toName(current.stateOf(key.name));
+        }
+        return std::move(page->details);
+    });
 }
 
 Result<SecretDetails> SecretPages::refresh(const domain::CallContext &call, const QUuid &id) const
 {
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<SecretDetails>> {
-        auto details = detailsOf(tx, call.actor, id);
-        if (!details)
-            return failure(details);
-        const auto asked = askForKeys(tx, call.actor, details->id);
+        auto page = secretPageOf(tx, call.actor, id);
+        if (!page)
+            return failure(page);
+        const domain::CurrentValues current = valuesOnPage(tx, m_plainSettings, *page);
+        const bool lacksValues =
+            std::ranges::any_of(current.keys.value_or(QStringList()), [&](const QString &key) {
+                return current.stateOf(key) == api::ComparedState::Unknown;
+            });
+        const auto asked = askForKeys(tx, call.actor, page->details.id, lacksValues);
         if (!asked)
-            return MaybeAudited<SecretDetails>{.value = std::move(*details)};
-        details = detailsOf(tx, call.actor, id);
-        if (!details)
-            return failure(details);
-        return MaybeAudited<SecretDetails>{.value = std::move(*details), .events = {*asked}};
+            return MaybeAudited<SecretDetails>{.value = std::move(page->details)};
+        page = secretPageOf(tx, call.actor, id);
+        if (!page)
+            return failure(page);
+        return MaybeAudited<SecretDetails>{.value = std::move(page->details), .events = {*asked}};
     });
 }
 
@@ -262,10 +300,10 @@ Result<SecretDetails> SecretPages::edit(const domain::CallContext &call, const Q
                             .auditResource = event.resource});
         if (const Result<void> changed = change(tx, secret->details.id); !changed)
             return failure(changed);
-        auto details = detailsOf(tx, call.actor, id);
-        if (!details)
-            return failure(details);
-        return Audited<SecretDetails>(std::move(*details), event);
+        auto page = secretPageOf(tx, call.actor, id);
+        if (!page)
+            return failure(page);
+        return Audited<SecretDetails>(std::move(page->details), event);
     });
 }
 

@@ -7,6 +7,8 @@
 
 namespace sb::services {
 
+class PlainSettings;
+
 /// A secret with the project and environment of its place filled in, so that scopes can be matched
 /// against it.
 struct PlacedSecret : storage::SecretRow
@@ -27,11 +29,15 @@ placesOfTeamSecrets(storage::Transaction &tx, const domain::Caller &caller, cons
 class SecretPages
 {
 public:
-    explicit SecretPages(const UnitOfWork &unitOfWork) : m_unitOfWork(unitOfWork) {}
+    SecretPages(const UnitOfWork &unitOfWork, const PlainSettings &plainSettings)
+        : m_unitOfWork(unitOfWork), m_plainSettings(plainSettings)
+    {}
 
+    /// Only this method returns plain values, because other responses are stored for replay.
     [[nodiscard]] core::Result<api::SecretDetails> get(const domain::CallContext &call,
                                                        const QUuid &id) const;
-    /// Like get(), but also asks an agent for the keys, subject to the limits of `askForKeys`.
+    /// Like get(), but also asks an agent for the keys and plain values, subject to the limits of
+    /// `askForKeys`.
     [[nodiscard]] core::Result<api::SecretDetails> refresh(const domain::CallContext &call,
                                                            const QUuid &id) const;
 
@@ -53,6 +59,7 @@ private:
                                                         const Change &change) const;
 
     const UnitOfWork &m_unitOfWork;
+    const PlainSettings &m_plainSettings;
 };
 
 } // namespace sb::services

@@ -411,7 +411,9 @@ TakenPatch takeExecutedPatch(Transaction &tx, const api::Job &job, const JobRepo
 {
     const auto taken = storage::secret_states::takeWrite(
         tx, job.requestId.value(), report.after.value_or(domain::SecretState()),
-        {.before = report.before, .mayHaveBeenDeleted = report.mayHaveBeenDeleted});
+        {.before = report.before,
+         .mayHaveBeenDeleted = report.mayHaveBeenDeleted,
+         .claimedAt = job.claimedAt});
     return {.events = noticeOutsideChanges(tx, taken.differences, job.id, job.requestId),
             .replacedDates = taken.replacedDates};
 }

@@ -303,6 +303,14 @@ void takeKeys(KnownState &state, const SecretState &seen)
     state.keyCount = hasKeys ? seen.keys->size() : 0;
 }
 
+/// Returns when the job that read the secret started. A listing reads no keys.
+std::optional<core::Timestamp> readTimeOf(const SecretReport &report)
+{
+    if (report.kind == SecretReport::Kind::Listing)
+        return std::nullopt;
+    return report.kind == SecretReport::Kind::Write ? report.patch.claimedAt : report.startedAt;
+}
+
 } // namespace
 
 ObservedVersion observedVersionOf(const KnownState &known)
@@ -343,6 +351,12 @@ std::optional<ReportEffect> afterReport(KnownState known, const SecretReport &re
         takeKeys(state, seen);
     if (!keepsKeys || report.kind == Kind::Confirmation)
         state.keysKnownAt = now;
+    // The plain values from a later read of the same version stay, because its list is newer too.
+    const auto readAt = readTimeOf(report);
+    const bool isOvertaken = hasSameVersion(known, seen) && state.keys && readAt < known.keysReadAt;
+    effect.keepsPlainValues = keepsKeys || isOvertaken;
+    if (!isOvertaken)
+        state.keysReadAt = readAt;
     const core::Timestamp since =
         report.startedAt ? report.startedAt->plusSeconds(-report.lagSeconds) : now;
     state.knownSince = std::max(known.knownSince, std::optional(since));

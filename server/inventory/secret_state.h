@@ -102,6 +102,8 @@ struct KnownState
     std::optional<QStringList> keys = {};
     std::int64_t keyCount = 0;
     std::optional<core::Timestamp> keysKnownAt = {};
+    /// When an agent started the job that last read or confirmed the keys and plain values.
+    std::optional<core::Timestamp> keysReadAt = {};
     /// This state reflects all writes that finished before this time.
     std::optional<core::Timestamp> knownSince = {};
     /// When the last accepted report arrived.
@@ -130,6 +132,8 @@ struct DonePatch
     /// The keys that the patch sets or removes.
     QStringList keys = {};
     bool isOfWholeSecret = false;
+    /// Unset if the job's claim has lapsed.
+    std::optional<core::Timestamp> claimedAt = {};
 };
 
 struct SecretReport
@@ -196,6 +200,8 @@ struct ReportEffect
     ReplacedDates replaced = {};
     /// True if an agent read the secret's value, so it's no longer disabled.
     bool wasRead = false;
+    /// True if the stored plain values are still current.
+    bool keepsPlainValues = false;
 };
 
 /// Applies a report to the known state. Returns nullopt if the report may be older than what the

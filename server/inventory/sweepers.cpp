@@ -2,6 +2,7 @@
 
 #include "server/agents/store_reports.h"
 #include "server/inventory/automatic_discovery.h"
+#include "server/inventory/plain_settings.h"
 #include "server/inventory/secret_identity_repository.h"
 #include "server/inventory/secret_state_repository.h"
 
@@ -36,6 +37,32 @@ Swept markMissingSecrets(const services::UnitOfWork &unitOfWork, std::chrono::se
     return {.changed = changed, .more = changed == secretsAtOnce};
 }
 
+/// Checks the next batch of secrets after the ID `last`, and advances it.
+Swept sweepPlainValues(const services::UnitOfWork &unitOfWork,
+                       const services::PlainSettings &plainSettings, QUuid &last)
+{
+    // A secret can have about 100 KB of values.
+    constexpr int batchSize = 100;
+    const QList<QUuid> ids = unitOfWork.readOnce([&](storage::Transaction &tx) {
+        return storage::plain_values::listIds(tx, last, batchSize);
+    });
+    const bool isFull = ids.size() == batchSize;
+    last = isFull ? ids.back() : QUuid();
+    if (ids.isEmpty())
+        return {};
+    const auto cleaned = unitOfWork.write(
+        systemCall(), [&](storage::Transaction &tx) -> core::Result<MaybeAudited<int>> {
+            const int count = plainSettings.removeUnlisted(tx, QSet<QUuid>(ids.begin(), ids.end()));
+            if (count == 0)
+                return MaybeAudited<int>{};
+            return MaybeAudited<int>{.value = count,
+                                     .events = {{.action = u"secret.forget_values"_s,
+                                                 .resource = u"secret:*"_s,
+                                                 .metadata = {{u"count"_s, count}}}}};
+        });
+    return {.changed = cleaned.value_or(0), .more = isFull};
+}
+
 Swept sweepStores(const services::UnitOfWork &unitOfWork,
                   std::optional<std::chrono::milliseconds> interval)
 {
@@ -67,6 +94,16 @@ void addInventorySweepers(Sweepers &sweepers, const services::UnitOfWork &unitOf
 {
     sweepers.add(u"secrets-stale"_s, interval,
                  [&unitOfWork, staleAfter] { return markMissingSecrets(unitOfWork, staleAfter); });
+}
+
+void addPlainValueSweeper(Sweepers &sweepers, const services::UnitOfWork &unitOfWork,
+                          const services::PlainSettings &plainSettings,
+                          std::chrono::milliseconds interval)
+{
+    sweepers.add(u"plain-values"_s, interval,
+                 [&unitOfWork, &plainSettings, last = QUuid()]() mutable {
+                     return sweepPlainValues(unitOfWork, plainSettings, last);
+                 });
 }
 
 void addStoreSweeper(Sweepers &sweepers, const services::UnitOfWork &unitOfWork,

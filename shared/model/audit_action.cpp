@@ -115,6 +115,7 @@ constexpr AuditAction namedActions[] = {
     {u"secret.acknowledge", u"Acknowledge outside change"},
     {u"secret.changed_outside", u"Detect outside change"},
     {u"secret.due.set", u"Set due date"},
+    {u"secret.forget_values", u"Delete stored plain values"},
     {u"secret.inspect", u"Ask agent for keys"},
     {u"secret.place", u"Assign store to secrets"},
     {u"secret.watch.set", u"Ignore or monitor outside changes"},

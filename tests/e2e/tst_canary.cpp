@@ -106,6 +106,7 @@ private Q_SLOTS:
     void runRequestFlowsWithCanaryValues();
     void submitCanaryValuesViaLinkAndColleague();
     void secretDetailsContainNoValuesOrDigests();
+    void plainValuesAppearOnlyWhereTheyAreShown();
     void runPipelineLoginsWithCanaryTokens();
     void invalidCallsWithCanaryValuesAreRefused();
     void responsesAndMetricsContainNoCanaries();
@@ -144,6 +145,20 @@ void TestCanary::initTestCase()
     m_fixture->startServer();
     m_fixture->startAgent();
     m_search.watch(u"seed password"_s, "canary-of-a-seed-password-71");
+
+    // Every flow runs with plain keys.
+    const Reply workflow =
+        m_fixture->call("POST", u"/api/v1/workflows"_s, u"admin"_s,
+                        R"({"name":"plain","min_approvers":1,"plain_keys":["LEVEL","DB_URL"]})");
+    QCOMPARE(workflow.status, 201);
+    QCOMPARE(
+        m_fixture
+            ->call(
+                "POST", u"/api/v1/policies"_s, u"admin"_s,
+                R"({"name":"plain","priority":1000,"selector":{"secret_ref_prefix":"c/"},"workflow_id":")" +
+                    workflow.object().value("id"_L1).toString().toLatin1() + "\"}")
+            .status,
+        201);
 }
 
 QString TestCanary::carryOut(const QString &path, const QByteArray &body, const QString &end)
@@ -330,6 +345,74 @@ void TestCanary::secretDetailsContainNoValuesOrDigests()
     QVERIFY(written.open(QIODevice::ReadOnly));
     watchDigest(written.readAll());
     QCOMPARE(m_search.in(u"details of secrets"_s, responses), QStringList());
+}
+
+/// The later searches also cover the plain values, which are only ever stored encrypted.
+void TestCanary::plainValuesAppearOnlyWhereTheyAreShown()
+{
+    CanarySearch hidden;
+    CanarySearch plain;
+    const auto watched = [&](CanarySearch &search, const QByteArray &value) {
+        for (CanarySearch *each : {&search, &m_search}) {
+            each->watch(QString::fromUtf8(value), value);
+            each->watch(u"digest of "_s + QString::fromUtf8(value), crypto::sha256(value));
+        }
+        return jsonText(value);
+    };
+    const auto settings = [&](const QByteArray &name) -> QByteArray {
+        return R"({"LEVEL":)" + watched(plain, "plain-level-of-" + name + "-4c1e") +
+               R"(,"TOKEN":)" + watched(hidden, "hidden-token-of-" + name + "-77d2") +
+               R"(,"DB_URL":)" + watched(hidden, "pg://app:password-of-" + name + "-e09b@db") + "}";
+    };
+    QByteArray shown;
+    QByteArray others;
+    int calls = 0;
+    const auto call = [&](QByteArray &responses, const QByteArray &method, const QString &path,
+                          const QString &role, const QByteArray &body = {}) {
+        client::HttpHeaders headers;
+        if (method == "POST")
+            headers = {{"Idempotency-Key"_ba, "plain-" + QByteArray::number(++calls)}};
+        const Reply reply = m_fixture->call(method, u"/api/v1"_s + path, role, body, headers);
+        if (reply.status / 100 != 2)
+            qFatal("%s: %d %s", qPrintable(path), reply.status, reply.body.constData());
+        responses += reply.body;
+        return reply;
+    };
+    const QString developer = u"developer"_s;
+    const QString approver = u"approver"_s;
+    carryOut({}, target("c/staging", R"(,"key_values":)" + settings("staging")), u"executed"_s);
+    carryOut({}, target("c/prod", R"(,"key_values":)" + settings("prod")), u"executed"_s);
+    const QJsonObject change = call(others, "POST", u"/requests"_s, developer,
+                                    target("c/prod", R"(,"key_values":)" + settings("change")))
+                                   .object();
+    const QString id = change.value("id"_L1).toString();
+    const QString request = u"/requests/"_s + id;
+    const QString secret = u"/secrets/"_s + change.value("secret_id"_L1).toString();
+
+    const QByteArray arrow = "plain-level-of-prod-4c1e → plain-level-of-change-4c1e";
+    QVERIFY(call(shown, "GET", request, approver).body.contains(arrow));
+    QVERIFY(call(shown, "POST", u"/decisions/preview"_s, approver,
+                 R"({"action":"approve","request_ids":[")" + id.toLatin1() + "\"]}")
+                .body.contains(arrow));
+    QVERIFY(call(shown, "GET", secret + u"/details"_s, developer).body.contains("level-of-prod"));
+    const QString since = call(others, "POST", u"/comparisons"_s, developer,
+                               R"({"left":"c/staging","right":"c/prod"})")
+                              .object()
+                              .value("since"_L1)
+                              .toString();
+    const QString comparison = u"/comparisons?left=c/staging&right=c/prod&since="_s +
+                               QString::fromLatin1(QUrl::toPercentEncoding(since));
+    QTRY_VERIFY(
+        call(shown, "GET", comparison, developer).object().value("is_complete"_L1).toBool());
+    QVERIFY(shown.contains("plain-level-of-staging"));
+
+    call(others, "POST", secret + u"/refresh"_s, developer, "{}");
+    call(others, "POST", request + u"/approve"_s, approver, "{}");
+    QCOMPARE(m_fixture->waitForStatus(id, {u"executed"_s, u"failed"_s}), u"executed"_s);
+    call(others, "GET", request, approver);
+    call(others, "GET", secret + u"/history"_s, developer);
+    QCOMPARE(hidden.in(u"responses"_s, shown + others), QStringList());
+    QCOMPARE(plain.in(u"responses that show no values"_s, others), QStringList());
 }
 
 /// The ID token of a pipeline is a credential, also one that a trust refuses.

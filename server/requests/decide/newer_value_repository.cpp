@@ -1,5 +1,6 @@
 #include "server/requests/decide/newer_value_repository.h"
 
+#include "server/inventory/plain_value_repository.h"
 #include "server/platform/database/json_text.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/replica_lag.h"
@@ -77,7 +78,8 @@ ClaimFacts claimFactsFrom(const Row &row, const api::Job &job)
                       .missingAt = row.optionalTime("missing_at"_L1),
                       .knownSince = row.optionalTime("known_since"_L1)})},
         .writtenAt = row.optionalTime("written_at"_L1),
-        .setId = row.optionalUuid("set_id"_L1)};
+        .setId = row.optionalUuid("set_id"_L1),
+        .mayHavePlainKeys = row.flag("has_plain_keys"_L1)};
     if (!job.requestId)
         return facts;
     facts.base.keys = row.textList("target_keys"_L1);
@@ -136,7 +138,7 @@ std::vector<ClaimFacts> newer_values::findForClaims(Transaction &tx, std::span<c
 {
     // The subquery keeps PostgreSQL from joining whole tables, because it expects 100 jobs.
     static const QString findFacts = uR"(
-        SELECT job.place, facts.*
+        SELECT job.place, facts.*, %2 AS has_plain_keys
         FROM jsonb_to_recordset(:jobs::jsonb) AS job (place integer, secret uuid, request uuid) CROSS JOIN LATERAL (
             SELECT s.version, s.version_created_at, s.missing_at, nullif(s.known_since, '-infinity') AS known_since,
                    (SELECT max(n.finished_at) FROM access_requests n
@@ -146,7 +148,7 @@ std::vector<ClaimFacts> newer_values::findForClaims(Transaction &tx, std::span<c
             FROM (SELECT sb_secret_id(job.secret) AS id, sb_same_secrets(job.secret) AS same_ids OFFSET 0) AS wanted
             JOIN secrets s ON s.id = wanted.id
             LEFT JOIN access_requests r ON r.id = job.request OFFSET 0) AS facts)"_s.arg(
-        changeColumns());
+        changeColumns(), plain_values::isInUse);
 
     QJsonArray wanted;
     for (std::size_t place = 0; place < jobs.size(); ++place) {

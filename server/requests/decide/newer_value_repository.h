@@ -17,6 +17,8 @@ struct ClaimFacts
     std::optional<core::Timestamp> writtenAt = {};
     /// Set for a member of a set of changes.
     std::optional<QUuid> setId = {};
+    /// False if no workflow lists a plain key.
+    bool mayHavePlainKeys = false;
 };
 
 /// The keys that someone else has changed since a person last revealed or changed them.
