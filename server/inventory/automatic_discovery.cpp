@@ -85,7 +85,7 @@ std::optional<storage::Inspection> findAllowedInspection(Transaction &tx, const 
     return found;
 }
 
-storage::discovery_jobs::NewInspection jobFor(const storage::Inspection &inspection)
+storage::discovery_jobs::NewInspection inspectionJob(const storage::Inspection &inspection)
 {
     const api::Location &location = inspection.location;
     api::Job job = discoveryOf(inspection.storeId, location, inspection.agentId, std::nullopt,
@@ -110,7 +110,7 @@ AuditEvent inspectionEvent(const storage::Inspection &inspection, const api::Job
 std::optional<AuditEvent> queueInspection(Transaction &tx, const storage::Inspection &inspection,
                                           std::chrono::milliseconds recent)
 {
-    const auto [job, target, ability] = jobFor(inspection);
+    const auto [job, target, ability] = inspectionJob(inspection);
     if (!storage::jobs::insertScheduled(
             tx, job, {.target = target, .recent = recent, .requiredAbility = ability}))
         return std::nullopt;
@@ -218,7 +218,7 @@ core::Result<std::vector<AuditEvent>> askForValues(Transaction &tx, const domain
 
     std::vector<storage::discovery_jobs::NewInspection> jobs;
     for (const storage::Inspection &inspection : inspections) {
-        jobs.push_back(jobFor(inspection));
+        jobs.push_back(inspectionJob(inspection));
         // The running job started too early to count, and a target has only one job at a time.
         if (inspection.isRunning)
             jobs.back().target += u"/again"_s;

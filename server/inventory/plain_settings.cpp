@@ -93,7 +93,7 @@ PlainValues allowedAmong(PlainValues values, const StoredValues &secret)
 }
 
 /// Encodes the values as an array of `[key, text, type]`, or `[key]` for a hidden one.
-core::SecretBytes bytesOf(const PlainValues &values)
+core::SecretBytes encodedPlainValues(const PlainValues &values)
 {
     QJsonArray entries;
     for (const auto &[key, value] : values)
@@ -102,7 +102,7 @@ core::SecretBytes bytesOf(const PlainValues &values)
     return core::SecretBytes::takeFrom(json);
 }
 
-PlainValues valuesFrom(const core::Result<core::SecretBytes> &bytes)
+PlainValues decodedPlainValues(const core::Result<core::SecretBytes> &bytes)
 {
     PlainValues values;
     if (!bytes)
@@ -160,8 +160,13 @@ void PlainSettings::takeReported(Transaction &tx, const api::Job &job, const QSt
 
 int PlainSettings::removeUnlisted(Transaction &tx, const QSet<QUuid> &secretIds) const
 {
+    // Lock the rows in the same order as a listing does.
+    QList<StoredValues> secrets = findWithLists(tx, secretIds).values();
+    std::ranges::sort(secrets, {}, [](const StoredValues &secret) {
+        return secret.current.place.location.effectiveRef.toUtf8();
+    });
     int changed = 0;
-    for (const StoredValues &secret : findWithLists(tx, secretIds)) {
+    for (const StoredValues &secret : std::as_const(secrets)) {
         const PlainValues stored = open(secret);
         const PlainValues allowed = allowedAmong(stored, secret);
         if (!secret.sealed.isEmpty() && (allowed.empty() || allowed != stored)) {
@@ -174,13 +179,13 @@ int PlainSettings::removeUnlisted(Transaction &tx, const QSet<QUuid> &secretIds)
 
 QByteArray PlainSettings::sealNewValue(const QUuid &wrapId, const api::PlainValue &value) const
 {
-    return m_key.sealNewPlainValue(wrapId, bytesOf({{u"new"_s, value}}));
+    return m_key.sealNewPlainValue(wrapId, encodedPlainValues({{u"new"_s, value}}));
 }
 
 std::optional<api::PlainValue> PlainSettings::openNewValue(const QUuid &wrapId,
                                                            const QByteArray &sealed) const
 {
-    return valuesFrom(m_key.openNewPlainValue(wrapId, sealed))[u"new"_s];
+    return decodedPlainValues(m_key.openNewPlainValue(wrapId, sealed))[u"new"_s];
 }
 
 /// Returns nothing for values of another version, which an older server leaves behind.
@@ -188,7 +193,7 @@ PlainValues PlainSettings::open(const StoredValues &stored) const
 {
     if (stored.sealed.isEmpty())
         return {};
-    return valuesFrom(
+    return decodedPlainValues(
         m_key.openPlainValues(stored.current.secretId, stored.current.version, stored.sealed));
 }
 
@@ -198,8 +203,9 @@ void PlainSettings::save(Transaction &tx, const StoredValues &stored,
     const domain::CurrentValues &secret = stored.current;
     storage::plain_values::replace(
         tx, secret.secretId, stored.sealed,
-        values.empty() ? QByteArray()
-                       : m_key.sealPlainValues(secret.secretId, secret.version, bytesOf(values)));
+        values.empty()
+            ? QByteArray()
+            : m_key.sealPlainValues(secret.secretId, secret.version, encodedPlainValues(values)));
 }
 
 } // namespace sb::services

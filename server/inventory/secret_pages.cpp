@@ -118,7 +118,7 @@ QString watchNoteOf(Transaction &tx, const SecretDetails &secret)
     return domain::unwatchedText(u"%1/%2"_s.arg(secret.projectName, *secret.environment));
 }
 
-struct SecretPage
+struct DetailsPage
 {
     /// Without plain values.
     SecretDetails details = {};
@@ -126,7 +126,7 @@ struct SecretPage
     bool showsValues = false;
 };
 
-Result<SecretPage> secretPageOf(Transaction &tx, const domain::Caller &caller, const QUuid &id)
+Result<DetailsPage> detailsPageOf(Transaction &tx, const domain::Caller &caller, const QUuid &id)
 {
     const auto secret = findListableSecret(tx, caller, id);
     if (!secret)
@@ -194,13 +194,13 @@ Result<SecretPage> secretPageOf(Transaction &tx, const domain::Caller &caller, c
             details.deleteRequestId = deletion->requestId;
     }
     details.mayEdit = domain::holdsFor(caller, permissions::projectEdit, place);
-    return SecretPage{.details = details,
-                      .showsValues = reads.workflow && !reads.workflow->plainKeys.isEmpty() &&
-                                     domain::maySeeCurrentValues(caller, place)};
+    return DetailsPage{.details = details,
+                       .showsValues = reads.workflow && !reads.workflow->plainKeys.isEmpty() &&
+                                      domain::maySeeCurrentValues(caller, place)};
 }
 
 domain::CurrentValues valuesOnPage(Transaction &tx, const PlainSettings &plainSettings,
-                                   const SecretPage &page)
+                                   const DetailsPage &page)
 {
     const QUuid id = page.details.id;
     return page.showsValues ? plainSettings.load(tx, {id}).value(id) : domain::CurrentValues();
@@ -246,7 +246,7 @@ QHash<QUuid, domain::ScopeTarget> placesOfTeamSecrets(Transaction &tx, const dom
 Result<SecretDetails> SecretPages::get(const domain::CallContext &call, const QUuid &id) const
 {
     return m_unitOfWork.read([&](Transaction &tx) -> Result<SecretDetails> {
-        auto page = secretPageOf(tx, call.actor, id);
+        auto page = detailsPageOf(tx, call.actor, id);
         if (!page)
             return failure(page);
         const domain::CurrentValues current = valuesOnPage(tx, m_plainSettings, *page);
@@ -264,7 +264,7 @@ Result<SecretDetails> SecretPages::get(const domain::CallContext &call, const QU
 Result<SecretDetails> SecretPages::refresh(const domain::CallContext &call, const QUuid &id) const
 {
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<SecretDetails>> {
-        auto page = secretPageOf(tx, call.actor, id);
+        auto page = detailsPageOf(tx, call.actor, id);
         if (!page)
             return failure(page);
         const domain::CurrentValues current = valuesOnPage(tx, m_plainSettings, *page);
@@ -275,7 +275,7 @@ Result<SecretDetails> SecretPages::refresh(const domain::CallContext &call, cons
         const auto asked = askForKeys(tx, call.actor, page->details.id, lacksValues);
         if (!asked)
             return MaybeAudited<SecretDetails>{.value = std::move(page->details)};
-        page = secretPageOf(tx, call.actor, id);
+        page = detailsPageOf(tx, call.actor, id);
         if (!page)
             return failure(page);
         return MaybeAudited<SecretDetails>{.value = std::move(page->details), .events = {*asked}};
@@ -300,7 +300,7 @@ Result<SecretDetails> SecretPages::edit(const domain::CallContext &call, const Q
                             .auditResource = event.resource});
         if (const Result<void> changed = change(tx, secret->details.id); !changed)
             return failure(changed);
-        auto page = secretPageOf(tx, call.actor, id);
+        auto page = detailsPageOf(tx, call.actor, id);
         if (!page)
             return failure(page);
         return Audited<SecretDetails>(std::move(page->details), event);

@@ -60,7 +60,7 @@ Result<SecretBytes> openedUnder(const SecretBytes &key, QByteArrayView sealed)
 }
 
 /// Appends a marker, and then zeros up to the next multiple of 256 bytes.
-SecretBytes padded(const SecretBytes &bytes)
+SecretBytes withPadding(const SecretBytes &bytes)
 {
     constexpr std::size_t step = 256;
     SecretBytes result((bytes.size() / step + 1) * step);
@@ -69,7 +69,7 @@ SecretBytes padded(const SecretBytes &bytes)
     return result;
 }
 
-SecretBytes unpadded(const SecretBytes &bytes)
+SecretBytes withoutPadding(const SecretBytes &bytes)
 {
     return SecretBytes::copyOf(bytes.view().substr(0, bytes.view().find_last_not_of('\0')));
 }
@@ -166,7 +166,7 @@ QByteArray FingerprintKey::sealPlainValues(const QUuid &secretId, const QString 
                                            const SecretBytes &values) const
 {
     const QByteArray owner = secretId.toRfc4122() + version.toUtf8();
-    return sealedUnder(keyFor(crypto::FingerprintUse::PlainValuesKey, owner), padded(values));
+    return sealedUnder(keyFor(crypto::FingerprintUse::PlainValuesKey, owner), withPadding(values));
 }
 
 Result<SecretBytes> FingerprintKey::openPlainValues(const QUuid &secretId, const QString &version,
@@ -174,20 +174,20 @@ Result<SecretBytes> FingerprintKey::openPlainValues(const QUuid &secretId, const
 {
     const QByteArray owner = secretId.toRfc4122() + version.toUtf8();
     return openedUnder(keyFor(crypto::FingerprintUse::PlainValuesKey, owner), sealed)
-        .transform(unpadded);
+        .transform(withoutPadding);
 }
 
 QByteArray FingerprintKey::sealNewPlainValue(const QUuid &wrapId, const SecretBytes &value) const
 {
     return sealedUnder(keyFor(crypto::FingerprintUse::NewPlainValueKey, wrapId.toRfc4122()),
-                       padded(value));
+                       withPadding(value));
 }
 
 Result<SecretBytes> FingerprintKey::openNewPlainValue(const QUuid &wrapId,
                                                       const QByteArray &sealed) const
 {
     return openedUnder(keyFor(crypto::FingerprintUse::NewPlainValueKey, wrapId.toRfc4122()), sealed)
-        .transform(unpadded);
+        .transform(withoutPadding);
 }
 
 Result<SecretBytes> FingerprintKey::unwrap(crypto::Kms &kms, const WrappedKey &stored)

@@ -59,6 +59,7 @@ private Q_SLOTS:
     void knownVersionIsReadAgainWhenListGrows();
     void valuesBelongToOneSecretAndVersion();
     void lateReportKeepsNewerValues();
+    void comparisonsRereadWithinLimits();
     void knownValuesOmitOnlyShownKeys();
     void sweeperDeletesUnlistedValues();
 
@@ -294,6 +295,33 @@ void TestCurrentValues::lateReportKeepsNewerValues()
         read, {{u"secret"_s, reportWith(1, {{level, u"info"_s}, {port, u"80"_s}, {url, u"x"_s}})}});
     m_agent->complete(late, {{u"secret"_s, reportWith(1, {{level, u"info"_s}, {port, u"80"_s}})}});
     QCOMPARE(shown(), u"LEVEL=info PORT=80 URL=x"_s);
+}
+
+void TestCurrentValues::comparisonsRereadWithinLimits()
+{
+    const QString left = m_secret;
+    init();
+    const auto jobsAfterComparing = [&] {
+        m_fixture->send("POST", u"/comparisons"_s, {{u"left"_s, left}, {u"right"_s, m_secret}},
+                        u"approver"_s);
+        std::vector<QJsonObject> jobs;
+        for (QJsonObject job = m_agent->claim(); !job.isEmpty(); job = m_agent->claim())
+            jobs.push_back(job);
+        return jobs;
+    };
+    // Running jobs started too early for the second comparison, but a secret never has more than
+    // two.
+    std::vector<QJsonObject> jobs = jobsAfterComparing();
+    QCOMPARE(jobs.size(), 2U);
+    jobs.append_range(jobsAfterComparing());
+    QCOMPARE(jobs.size(), 4U);
+    QVERIFY(jobsAfterComparing().empty());
+    for (const QJsonObject &job : jobs)
+        m_agent->complete(job);
+
+    m_fixture->sql("UPDATE call_rates SET full_again_at = now() + interval '1 hour' WHERE subject "
+                   "LIKE 'reread:%'");
+    QVERIFY(jobsAfterComparing().empty());
 }
 
 void TestCurrentValues::knownValuesOmitOnlyShownKeys()
