@@ -218,7 +218,8 @@ struct ServiceSet
     services::ValueChecker valueChecker =
         config.checksValues ? services::ValueChecker(fingerprints) : services::ValueChecker();
     services::RequestQuery requestQuery{unitOfWork, !config.notifications.mail.url.isEmpty(),
-                                        valueChecker};
+                                        valueChecker,
+                                        services::PlainChanges(plainSettings, fingerprints)};
     services::OverviewQuery overviewQuery{unitOfWork, clock};
     services::RequestSubmission submission;
     services::RequestUndo undo{unitOfWork, submission};

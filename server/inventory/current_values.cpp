@@ -39,7 +39,8 @@ QString withVisibleCharacters(const QString &text)
 /// words and signs around it.
 bool needsQuotes(const QString &text)
 {
-    static const QStringList words{u"hidden"_s, u"missing"_s, u"unknown"_s, u"new"_s, u"removed"_s};
+    static const QStringList words{u"hidden"_s, u"missing"_s, u"unknown"_s,
+                                   u"new"_s,    u"removed"_s, u"earlier value"_s};
     return text.isEmpty() || text != text.simplified() || text != withVisibleCharacters(text) ||
            text.startsWith(u'"') || text.startsWith(u'(') || text.endsWith(u')') ||
            text.contains(u'→') || words.contains(text, Qt::CaseInsensitive);

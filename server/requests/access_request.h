@@ -12,6 +12,21 @@ using api::Decision;
 using api::RequestStatus;
 using api::RequestType;
 
+/// What one caller sees of a change's plain keys.
+struct PlainRows
+{
+    /// Only the names and the members about values are set.
+    std::vector<api::KeyChange> keys = {};
+    /// The keys whose current values are unknown.
+    QStringList unknownKeys = {};
+    /// True while an agent is reading those values.
+    bool isRefreshing = false;
+    /// A keyed fingerprint of the rows. Empty if the change has no plain keys.
+    QByteArray digest = {};
+
+    bool operator==(const PlainRows &) const = default;
+};
+
 struct AccessRequest : api::AccessRequest
 {
     Snapshot snapshot = {};
@@ -30,6 +45,11 @@ struct AccessRequest : api::AccessRequest
     core::Timestamp newerValuesUntil = {};
     /// For a correction that is being submitted: the keys whose values it keeps.
     QStringList keptKeys = {};
+    /// For a change: false if no workflow lists a plain key.
+    bool mayHavePlainKeys = false;
+    /// For an open request: false if no agent has reported the secret since it was last written.
+    bool areKeysKnown = false;
+    PlainRows plainRows = {};
 
     bool operator==(const AccessRequest &) const = default;
 };

@@ -1,6 +1,7 @@
 #include "server/requests/access_request_repository.h"
 
 #include "server/identity/trusts/pipeline_run.h"
+#include "server/inventory/plain_value_repository.h"
 #include "server/platform/common/caller.h"
 #include "server/platform/common/scope_match.h"
 #include "server/platform/database/id_array.h"
@@ -49,11 +50,14 @@ const QString laterStateColumns = uR"(
     CASE WHEN r.deletes_secret THEN (SELECT CASE WHEN s.status = 'present' THEN s.version END
                                      FROM secrets s WHERE s.id = (SELECT sb_secret_id(r.secret_id))) END AS live_version)"_s;
 
+const QString plainKeysInUse =
+    u"r.type = 'patch' AND %1 AS may_have_plain_keys"_s.arg(plain_values::isInUse);
+
 /// The columns that `storedRequestFrom` reads. The rule's columns come with the snapshot.
 const QString allColumns = columnsOf<api::AccessRequest>(u"r"_s) + u", "_s + requesterColumns +
                            u", "_s + columnsOf<domain::Snapshot>(u"r"_s) +
                            u", r.decided_at, r.finished_at, "_s + accessColumns + u", "_s +
-                           emergencyColumn + u", "_s + laterStateColumns;
+                           emergencyColumn + u", "_s + laterStateColumns + u", "_s + plainKeysInUse;
 
 const QString fromRequests = uR"(
     FROM access_requests r JOIN users u ON u.id = r.requester_id )"_s;
@@ -136,6 +140,7 @@ domain::AccessRequest storedRequestFrom(const Row &row)
     request.finishedAt = row.optionalTime("finished_at"_L1);
     request.laterDeleteId = row.optionalUuid("later_delete_id"_L1);
     request.liveVersion = row.text("live_version"_L1);
+    request.mayHavePlainKeys = row.flag("may_have_plain_keys"_L1);
     return request;
 }
 

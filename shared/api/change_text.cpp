@@ -87,13 +87,14 @@ QString undoEffect(const QString &versionBefore)
         return u"The change created the secret, so undoing it removes its keys. The secret itself "
                u"is kept."_s;
     return u"Undoing reverts the keys to their values in version %1 and removes any keys that the "
-           u"change added. No one sees the values."_s.arg(versionBefore);
+           u"change added. No one sees the values, except those of plain keys."_s.arg(
+               versionBefore);
 }
 
 QString undoText(const AccessRequest &request)
 {
     if (request.restoresSecret)
-        return u"Restoring brings back the deleted secret and its values. No one sees the values."_s;
+        return u"Restoring brings back the deleted secret and its values. No one sees the values, except those of plain keys."_s;
     return request.undoesId ? undoEffect(request.undone.value("version_before"_L1).toString())
                             : QString();
 }

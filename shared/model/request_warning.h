@@ -83,8 +83,8 @@ inline constexpr auto knownWarnings = std::to_array<KnownWarning>({
     {u"removes_keys", u"warning", u"This request removes keys from the secret."},
     {u"undoes_a_change", u"warning", u"This request reverts the keys to their earlier values."},
     {u"exposes_hidden_value", u"danger",
-     u"This gives a plain key a value from a time when the key was hidden. Anyone who can list the "
-     u"secret and request or approve access to it will see that value without an approval."},
+     u"A plain key may get a value that has been hidden until now. Anyone who can list this secret "
+     u"and request or approve access to it will see that value without an approval."},
     {u"deletes_secret", u"warning",
      u"This request deletes the secret and all its keys. Applications will no longer be able to "
      u"read it. Deleting a secret does not revoke its values."},

@@ -34,6 +34,8 @@ enum class FingerprintUse {
     PlainValuesKey = 14,
     /// Key that encrypts the plain copy of one new value.
     NewPlainValueKey = 15,
+    /// The plain values that a confirmation shows.
+    ShownValues = 16,
 };
 
 /// Returns 32 bytes. The same bytes have a different fingerprint for each use.

@@ -46,6 +46,12 @@ public:
         return crypto::fingerprint(m_key, crypto::FingerprintUse::IdempotentBody, body);
     }
 
+    /// Fingerprint of the plain values in a confirmation, from which they can't be guessed.
+    [[nodiscard]] QByteArray ofShownValues(const QString &text) const
+    {
+        return crypto::fingerprint(m_key, crypto::FingerprintUse::ShownValues, text.toUtf8());
+    }
+
     /// Fingerprint of the subject of a failed authentication.
     [[nodiscard]] QByteArray ofFailedAttempt(const QString &subject) const
     {

@@ -30,6 +30,19 @@ QString stateFactOf(const DecisionFacts &facts, const AccessRequest &request)
     return (mayAct ? u"open with %1"_s : u"blocked with %1"_s).arg(request.approveCount);
 }
 
+QString valuesFactOf(const AccessRequest &request)
+{
+    return u"values "_s + QString::fromLatin1(request.plainRows.digest.toHex());
+}
+
+/// Whether a plain value has changed, appeared or disappeared.
+bool hasUnseenValues(const DecisionFacts &facts, const Candidate &candidate, const SeenToken &seen)
+{
+    const AccessRequest &request = candidate.request;
+    return !request.plainRows.digest.isEmpty() && request.isPending() &&
+           facts.concerns(candidate) && !seen.has(request.id, valuesFactOf(request));
+}
+
 bool isUnseen(const Concern &concern, const SeenToken &seen)
 {
     return !concern.fact.isEmpty() && !seen.has(concern.requestId, concern.fact);
@@ -56,6 +69,8 @@ QString updateText(const DecisionFacts &facts, const std::vector<Concern> &conce
         if (!seen.has(one.request.id, listedFact))
             return one.request.correctsId ? u"The requester has corrected a request."_s
                                           : u"There is a new request in this list."_s;
+        if (hasUnseenValues(facts, one, seen))
+            return u"The values to review have changed."_s;
         if (!seen.has(one.request.id, stateFactOf(facts, one.request)))
             text = one.request.isPending() ? u"The approvals have changed."_s
                                            : subject + u" has changed."_s;
@@ -160,6 +175,7 @@ std::vector<api::DecisionItem> itemsOf(const DecisionFacts &facts,
                               .isLastApproval = isLastApproval(facts.action, candidate),
                               .hasUpdate = seen && !facts.endsRequests() &&
                                            (!seen->has(request.id, stateFactOf(facts, request)) ||
+                                            hasUnseenValues(facts, candidate, *seen) ||
                                             std::ranges::any_of(concerns, isOwnUpdate))});
     }
     return sorted | std::views::values | std::views::as_rvalue | std::ranges::to<std::vector>();
@@ -182,6 +198,8 @@ api::DecisionPreview previewOf(const DecisionFacts &facts, const std::optional<S
         const AccessRequest &request = candidate.request;
         token.add(request.id, listedFact);
         token.add(request.id, stateFactOf(facts, request));
+        if (!request.plainRows.digest.isEmpty())
+            token.add(request.id, valuesFactOf(request));
         preview.isRefreshing |=
             facts.concerns(candidate) && request.keyChanges && request.keyChanges->isRefreshing;
     }

@@ -56,6 +56,8 @@ struct Candidate
     bool isNamed = false;
     /// Why the decision can't cover the request. Empty if it can.
     QString whyNot = {};
+    /// For an undo: who requested the change that it reverts, if the caller may know.
+    QString undoneRequester = {};
 
     [[nodiscard]] bool isDecidable() const { return whyNot.isEmpty(); }
 };

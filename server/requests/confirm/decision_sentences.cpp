@@ -148,8 +148,17 @@ QString scheduleText(const AccessRequest &request, core::Timestamp now)
                 : QString());
 }
 
-std::vector<api::DecisionDetail> detailsOf(const AccessRequest &request, core::Timestamp now)
+QString revertedText(const Candidate &candidate)
 {
+    if (candidate.undoneRequester.isEmpty())
+        return {};
+    return (candidate.request.restoresSecret ? u"A deletion by %1"_s : u"A change by %1"_s)
+        .arg(candidate.undoneRequester);
+}
+
+std::vector<api::DecisionDetail> detailsOf(const Candidate &candidate, core::Timestamp now)
+{
+    const AccessRequest &request = candidate.request;
     const auto plain = [](const QString &label, const QString &text) {
         return api::DecisionDetail{.label = label, .text = withDoubledBraces(text)};
     };
@@ -168,6 +177,7 @@ std::vector<api::DecisionDetail> detailsOf(const AccessRequest &request, core::T
             {.label = u"New due date"_s,
              .text = request.dueAt ? timePlaceholder(*request.dueAt) : QString()},
             plain(u"Random values"_s, api::generatedText(request.generatedValues)),
+            plain(u"Reverts"_s, revertedText(candidate)),
             plain(u"Undo"_s, hasKeyStates ? QString() : api::undoText(request)),
             {.label = u"Correction"_s,
              .text = corrected.isEmpty() && request.correctsId ? u"Replaces an earlier request."_s
@@ -179,7 +189,7 @@ std::vector<api::DecisionDetail> sharedDetails(const DecisionFacts &facts, core:
 {
     std::map<std::pair<std::ptrdiff_t, QString>, std::pair<QString, QList<QUuid>>> found;
     for (const Candidate &candidate : facts.candidates) {
-        const auto details = detailsOf(candidate.request, now);
+        const auto details = detailsOf(candidate, now);
         for (const auto &[index, detail] : std::views::enumerate(details)) {
             if (detail.text.isEmpty())
                 continue;

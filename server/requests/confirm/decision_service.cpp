@@ -15,6 +15,7 @@
 #include "server/requests/sets/set_repository.h"
 #include "shared/api/unknown_name.h"
 #include "shared/core/clock.h"
+#include "shared/core/person_text.h"
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
 
@@ -191,6 +192,24 @@ bool overwritesUnseenValue(Transaction &tx, const DecisionFacts &facts)
            std::ranges::any_of(facts.candidates, allowsMore);
 }
 
+/// Names the people whose changes the undos among the candidates revert.
+void addUndoneRequesters(Transaction &tx, const domain::Caller &caller, DecisionFacts &facts)
+{
+    QSet<QUuid> ids;
+    for (const Candidate &one : facts.candidates) {
+        if (one.request.undoesId)
+            ids.insert(*one.request.undoesId);
+    }
+    const auto undone = storage::requests::findMany(tx, ids);
+    for (Candidate &one : facts.candidates) {
+        const auto found = undone.find(one.request.undoesId.value_or(QUuid()));
+        // The undo's requester may know the change only from the secret's history.
+        if (found != undone.end() &&
+            (one.request.requesterId == caller.id || domain::maySee(caller, *found)))
+            one.undoneRequester = core::personText(found->requesterName, found->requesterEmail);
+    }
+}
+
 /// Says which of several requests was refused.
 core::Error withRequest(core::Error error, const api::DecisionInput &input,
                         const AccessRequest &request)
@@ -237,9 +256,9 @@ DecisionFacts DecisionService::load(Transaction &tx, const domain::Caller &calle
         return facts;
     domain::markDecidable(facts, caller, inclusion == api::Inclusion::None);
     const auto addressOf = [](Candidate &one) { return &one.request; };
-    m_query.addValueChecks(tx, caller,
-                           facts.candidates | std::views::transform(addressOf) |
-                               std::ranges::to<std::vector>());
+    m_query.addValueDetails(tx, caller,
+                            facts.candidates | std::views::transform(addressOf) |
+                                std::ranges::to<std::vector>());
     if (addsSimilar)
         domain::keepRoutine(facts);
     QList<QUuid> concernedIds;
@@ -278,6 +297,7 @@ Result<api::DecisionPreview> DecisionService::preview(const domain::CallContext 
                 (lacksKeys && !one.request.set))
                 m_query.addContext(tx, call, one.request);
         }
+        addUndoneRequesters(tx, call.actor, facts);
         if (const auto project = facts.first().projectId;
             project && domain::maySeeProject(domain::scopesOf(call.actor), *project))
             facts.projectName = storage::projects::namesOf(tx, {*project})[*project];

@@ -323,7 +323,8 @@ std::optional<KeyChanges> expectedChanges(const api::AccessRequest &request,
     return changes;
 }
 
-std::optional<KeyChanges> expectedChangesOfUndo(const api::AccessRequest &request)
+std::optional<KeyChanges> expectedChangesOfUndo(const api::AccessRequest &request,
+                                                bool mayHavePlainKeys)
 {
     const QJsonValue earlierKeys = request.undone.value("earlier_keys"_L1);
     if (!earlierKeys.isArray())
@@ -335,13 +336,16 @@ std::optional<KeyChanges> expectedChangesOfUndo(const api::AccessRequest &reques
             {.keyName = key,
              .state = restored.contains(key) ? KeyState::Restored : KeyState::Removed});
     const QString version = request.undone.value("version_before"_L1).toString();
+    const QString audience = mayHavePlainKeys
+                                 ? u"No one sees the values, except those of plain keys."_s
+                                 : u"No one sees the values."_s;
     if (restored.isEmpty())
         changes.summaryText = u"The secret itself is kept."_s;
     else if (api::factsOf(request.targetProviderType).hasReadableVersions)
         changes.summaryText =
-            u"Restored from version %1. No one sees the values."_s.arg(withDoubledBraces(version));
+            u"Restored from version %1. %2"_s.arg(withDoubledBraces(version), audience);
     else
-        changes.summaryText = u"No one sees the values."_s;
+        changes.summaryText = audience;
     return changes;
 }
 

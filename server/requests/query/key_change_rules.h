@@ -49,7 +49,8 @@ std::optional<api::KeyChanges> expectedChanges(const api::AccessRequest &request
                                                core::Timestamp now);
 /// Returns which keys an open undo would restore and which it would remove. Returns nullopt for
 /// other requests, and if the agent didn't report what the undone change did.
-std::optional<api::KeyChanges> expectedChangesOfUndo(const api::AccessRequest &request);
+std::optional<api::KeyChanges> expectedChangesOfUndo(const api::AccessRequest &request,
+                                                     bool mayHavePlainKeys);
 /// Returns the codes of the warnings about these keys.
 QStringList keyWarnings(const api::KeyChanges &changes);
 

@@ -101,7 +101,7 @@ void addRequestQueryRoutes(Routes &routes, const services::RequestQuery &query,
         const QUuid id = idOf(request);
         const bool withApprovers = preferenceOf(request, "approvers").has_value();
         return respondOnceChanged(request, watch, {.id = id}, [&] {
-            auto found = orRefuse(query.getWithValueChecks(request.call, id, withApprovers));
+            auto found = orRefuse(query.getWithValueDetails(request.call, id, withApprovers));
             found.url = api::requestUrl(pagesUrl, found.id);
             return respondWith(found);
         });

@@ -12,6 +12,7 @@
 #include "server/requests/decide/current_rule.h"
 #include "server/requests/decide/emergency_rules.h"
 #include "server/requests/decide/voter_repository.h"
+#include "server/requests/plain/plain_change_rules.h"
 #include "server/requests/query/correction_rules.h"
 #include "server/requests/query/new_secret_warnings.h"
 #include "server/requests/query/patch_outcome.h"
@@ -113,24 +114,34 @@ void warnOfMissingAbilities(api::AccessRequest &request, const storage::RequestW
         domain::addWarning(request, codeOfMissingAbility(request));
 }
 
+/// The services that add what is known about a request's values.
+struct ValueSources
+{
+    const ValueChecker &checker;
+    const PlainChanges &plainChanges;
+};
+
 /// Loads what the summaries of listed requests depend on, and calls `visit` with each request and
 /// its most complete version.
 template <typename Visit>
-void forEachWithWarnings(Transaction &tx, const domain::Caller &caller, const ValueChecker &checker,
+void forEachWithWarnings(Transaction &tx, const domain::Caller &caller, const ValueSources &sources,
                          std::vector<api::AccessRequest> &requests, Visit visit)
 {
     auto opened = storage::requests::openListed(tx, requests);
     addColleagueComments(tx, caller, requests);
-    std::vector<const AccessRequest *> open;
-    for (const storage::OpenedRequest &one : std::as_const(opened))
+    std::vector<AccessRequest *> open;
+    for (storage::OpenedRequest &one : opened) {
+        RequestQuery::addWarnings(one, domain::keyVisibilityOf(caller, one.request));
         open.push_back(&one.request);
-    const auto valueChecks = checker.resultsFor(tx, caller, open, core::SystemClock().now());
+    }
+    sources.plainChanges.addWarnings(tx, open);
+    const auto valueChecks =
+        sources.checker.resultsFor(tx, caller, open, core::SystemClock().now());
     for (api::AccessRequest &request : requests) {
         if (valueChecks.contains(request.id))
             request.valueChecks = valueChecks.value(request.id);
         const auto more = opened.find(request.id);
         if (more != opened.end()) {
-            RequestQuery::addWarnings(*more, domain::keyVisibilityOf(caller, more->request));
             more->request.colleagueComment = request.colleagueComment;
             more->request.waitsForSet = request.waitsForSet;
             more->request.valueChecks = request.valueChecks;
@@ -140,7 +151,7 @@ void forEachWithWarnings(Transaction &tx, const domain::Caller &caller, const Va
     }
 }
 
-void addSummaries(Transaction &tx, const domain::Caller &caller, const ValueChecker &checker,
+void addSummaries(Transaction &tx, const domain::Caller &caller, const ValueSources &sources,
                   std::vector<api::AccessRequest> &requests)
 {
     const core::Timestamp now = core::SystemClock().now();
@@ -150,7 +161,7 @@ void addSummaries(Transaction &tx, const domain::Caller &caller, const ValueChec
             withUsers.append(request.id);
     }
     const QSet<QUuid> unremoved = storage::database_users::withUnremovedUser(tx, withUsers);
-    forEachWithWarnings(tx, caller, checker, requests,
+    forEachWithWarnings(tx, caller, sources, requests,
                         [&](api::AccessRequest &request, const api::AccessRequest &complete) {
                             request.databaseAccessText = domain::databaseAccessText(request);
                             request.summary = domain::summaryOf(complete, now);
@@ -161,7 +172,7 @@ void addSummaries(Transaction &tx, const domain::Caller &caller, const ValueChec
 
 /// Summarizes the visible members of each set. Only `batchSize` members are in memory at a time.
 QHash<QUuid, domain::SetSummary> summarizeSets(Transaction &tx, const domain::Caller &caller,
-                                               const ValueChecker &checker,
+                                               const ValueSources &sources,
                                                const QHash<QUuid, domain::StoredSet> &sets,
                                                int batchSize)
 {
@@ -177,7 +188,7 @@ QHash<QUuid, domain::SetSummary> summarizeSets(Transaction &tx, const domain::Ca
     const core::Timestamp now = core::SystemClock().now();
     for (const auto batch : ids | std::views::chunk(batchSize)) {
         auto members = storage::requests::listByIds(tx, viewer, {batch.begin(), batch.end()});
-        forEachWithWarnings(tx, caller, checker, members,
+        forEachWithWarnings(tx, caller, sources, members,
                             [&](const api::AccessRequest &, const api::AccessRequest &member) {
                                 summaries[member.setId.value()].add(member, now);
                             });
@@ -319,14 +330,16 @@ Result<AccessRequest> RequestQuery::get(const domain::CallContext &call, const Q
     return request;
 }
 
-Result<api::AccessRequest> RequestQuery::getWithValueChecks(const domain::CallContext &call,
-                                                            const QUuid &id,
-                                                            bool withApprovers) const
+Result<api::AccessRequest> RequestQuery::getWithValueDetails(const domain::CallContext &call,
+                                                             const QUuid &id,
+                                                             bool withApprovers) const
 {
     auto request = get(call, id, withApprovers);
     if (!request)
         return failure(request);
-    m_unitOfWork.readOnce([&](Transaction &tx) { addValueChecks(tx, call.actor, {&*request}); });
+    m_unitOfWork.readOnce([&](Transaction &tx) { addValueDetails(tx, call.actor, {&*request}); });
+    if (domain::lacksValuesToDecide(*request) && askForKeys(call, *request))
+        request->keyChanges.value().isRefreshing = true;
     return api::AccessRequest(std::move(*request));
 }
 
@@ -345,15 +358,16 @@ Result<domain::Page<api::AccessRequest>> RequestQuery::list(const domain::CallCo
         for (api::AccessRequest &request : found.items)
             items.push_back(&request);
         const auto sets = addSetStates(tx, items, &viewer);
+        const ValueSources sources{.checker = m_checker, .plainChanges = m_plainChanges};
         if (withSummary)
-            addSummaries(tx, call.actor, m_checker, found.items);
+            addSummaries(tx, call.actor, sources, found.items);
         if (withSummary && filter.setId && !found.items.empty())
             addMemberDetails(tx, call.actor, sets.value(*filter.setId), found.items);
         // Load no more members at once than the page has rows, because the caller lowers that limit
         // if the rows are too large.
         const bool summarizesSets = withSummary && filter.foldsSets;
         const auto summaries =
-            summarizesSets ? summarizeSets(tx, call.actor, m_checker, sets,
+            summarizesSets ? summarizeSets(tx, call.actor, sources, sets,
                                            std::max(page.limit, memory::BatchLimit::minRows))
                            : QHash<QUuid, domain::SetSummary>();
         for (api::AccessRequest &request : found.items) {
@@ -456,7 +470,9 @@ Result<void> RequestQuery::checkSeenWarnings(Transaction &tx, const domain::Call
         return {};
     storage::OpenedRequest opened = storage::requests::open(tx, id).value();
     markNewerValuesInSet(tx, {&opened});
-    return domain::checkSeenWarnings(complete(std::move(opened), call.actor).warnings, *seen);
+    AccessRequest request = complete(std::move(opened), call.actor);
+    m_plainChanges.addWarnings(tx, std::array{&request});
+    return domain::checkSeenWarnings(request.warnings, *seen);
 }
 
 void RequestQuery::markOutdatedRule(Transaction &tx, AccessRequest &request)
@@ -479,17 +495,20 @@ void RequestQuery::markOutdatedRule(Transaction &tx, AccessRequest &request)
 
 bool RequestQuery::askForKeys(const domain::CallContext &call, const AccessRequest &request) const
 {
+    const bool lacksValues = domain::lacksValuesToDecide(request);
     const auto ask = [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
-        const auto event = services::askForKeys(tx, call.actor, request.secretId.value());
+        const auto event =
+            services::askForKeys(tx, call.actor, request.secretId.value(), lacksValues);
         return event ? MaybeAudited<bool>{.value = true, .events = {*event}} : MaybeAudited<bool>{};
     };
-    return request.mayAskForKeys && m_unitOfWork.write(call, ask).value_or(false);
+    return (request.mayAskForKeys || lacksValues) && m_unitOfWork.write(call, ask).value_or(false);
 }
 
-void RequestQuery::addValueChecks(Transaction &tx, const domain::Caller &caller,
-                                  const std::vector<AccessRequest *> &requests) const
+void RequestQuery::addValueDetails(Transaction &tx, const domain::Caller &caller,
+                                   const std::vector<AccessRequest *> &requests) const
 {
     const core::Timestamp now = core::SystemClock().now();
+    m_plainChanges.addValues(tx, caller, requests);
     const auto results = m_checker.resultsFor(tx, caller, requests, now);
     for (AccessRequest *request : requests) {
         if (!results.contains(request->id))
@@ -585,6 +604,7 @@ void RequestQuery::addWarnings(storage::OpenedRequest &opened, domain::KeyVisibi
     warn(request.restoresSecret, u"restores_secret"_s);
     warn(request.hasWeakerRule, u"weaker_rule"_s);
     request.isUrgent = found.isUrgent;
+    request.areKeysKnown = found.secret.knownAt.has_value();
     if (!request.keyChanges)
         request.keyChanges =
             domain::expectedChanges(request, found.secret, visibility, core::SystemClock().now());
@@ -621,7 +641,7 @@ void RequestQuery::addWarnings(storage::OpenedRequest &opened, domain::KeyVisibi
          u"replaces_whole_secret"_s);
     domain::addSecretWarnings(request, found.secret, request.keyChanges);
     if (!request.keyChanges)
-        request.keyChanges = domain::expectedChangesOfUndo(request);
+        request.keyChanges = domain::expectedChangesOfUndo(request, request.mayHavePlainKeys);
     warn(found.hasBinaryValue && domain::isKnownAsText(found.secret, visibility),
          u"binary_for_text"_s);
     warn(domain::mayCreateUnencrypted(request, found.secret, visibility), u"creates_unencrypted"_s);

@@ -47,6 +47,7 @@ constexpr auto shortWarnings = std::to_array<ShortWarning>({
     {.code = u"changed_outside", .text = u"changed outside"},
     {.code = u"changed_since", .text = u"changed since"},
     {.code = u"undo_may_fail", .text = u"changed since"},
+    {.code = u"exposes_hidden_value", .text = u"exposes a value"},
     {.code = u"weaker_rule", .text = u"weaker workflow"},
     {.code = u"ends_undo", .text = u"deleted secret"},
     {.code = u"deleted_secret", .text = u"deleted secret"},

@@ -2,6 +2,8 @@
 
 #include "server/requests/query/patch_outcome.h"
 
+#include <algorithm>
+
 namespace sb::domain {
 
 using namespace Qt::StringLiterals;
@@ -20,7 +22,11 @@ bool mayShareReason(const api::AccessRequest &request)
 bool mayShareReason(const AccessRequest &correction, const AccessRequest &corrected)
 {
     const bool isSameReason = correction.justification == corrected.justification;
-    return mayShareReason(correction) &&
+    // The earlier reason was allowed to contain a value that was plain then.
+    const bool hidesKeptValue = std::ranges::any_of(correction.keptKeys, [&](const QString &key) {
+        return corrected.plainKeys.contains(key) && !correction.plainKeys.contains(key);
+    });
+    return mayShareReason(correction) && !hidesKeptValue &&
            (isSameReason ? corrected.sharesReason : correction.keptKeys.isEmpty());
 }
 

@@ -9,8 +9,8 @@ namespace sb::domain {
 [[nodiscard]] bool isFinishedChange(const api::AccessRequest &request);
 
 /// Returns `sharesReason` for a new request. A reason is only shared if the server has checked that
-/// it contains none of the new values. Checking it against a value that the requester doesn't know
-/// would let them test guesses, so the result never depends on a value.
+/// it contains none of the new hidden values. Checking it against a value that the requester
+/// doesn't know would let them test guesses, so the result never depends on a value.
 [[nodiscard]] bool mayShareReason(const api::AccessRequest &request);
 /// Like mayShareReason(), for a correction whose `keptKeys` are known.
 [[nodiscard]] bool mayShareReason(const AccessRequest &correction, const AccessRequest &corrected);

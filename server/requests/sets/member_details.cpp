@@ -1,5 +1,6 @@
 // The part of RequestQuery that describes a whole set, or several similar requests, at once.
 #include "server/requests/decide/colleague_comments.h"
+#include "server/requests/plain/plain_change_rules.h"
 #include "server/requests/query/new_secret_warnings.h"
 #include "server/requests/query/request_query.h"
 #include "server/requests/request_permissions.h"
@@ -61,7 +62,7 @@ RequestQuery::completeMany(storage::Transaction &tx, const domain::Caller &calle
 
 void RequestQuery::addMemberDetails(storage::Transaction &tx, const domain::Caller &caller,
                                     const domain::StoredSet &set,
-                                    std::vector<api::AccessRequest> &members)
+                                    std::vector<api::AccessRequest> &members) const
 {
     QSet<QUuid> ids;
     for (const api::AccessRequest &member : members)
@@ -73,8 +74,11 @@ void RequestQuery::addMemberDetails(storage::Transaction &tx, const domain::Call
         opened->request.set = member.set;
         opened->request.waitsForSet = member.waitsForSet;
     }
-    for (const auto &[details, member] :
-         std::views::zip(completeMany(tx, caller, all, &set), members))
+    auto completed = completeMany(tx, caller, all, &set);
+    const auto addressOf = [](domain::AccessRequest &one) { return &one; };
+    m_plainChanges.addValues(
+        tx, caller, completed | std::views::transform(addressOf) | std::ranges::to<std::vector>());
+    for (const auto &[details, member] : std::views::zip(completed, members))
         copyDetails(details, member);
 }
 
@@ -117,6 +121,7 @@ void RequestQuery::addContext(storage::Transaction &tx, const domain::CallContex
     request.mayAskForKeys = whole->mayAskForKeys;
     request.correction = whole->correction;
     request.keyChanges = whole->keyChanges;
+    domain::showPlainRows(request);
     request.undone = whole->undone;
     request.databaseUsers = whole->databaseUsers;
 }

@@ -10,6 +10,7 @@
 #include "server/projects/secret_name_repository.h"
 #include "server/requests/decide/newer_value_repository.h"
 #include "server/requests/key_rules.h"
+#include "server/requests/plain/plain_change_rules.h"
 #include "server/requests/query/key_change_rules.h"
 #include "server/requests/query/new_secret_warnings.h"
 #include "server/requests/query/request_sentences.h"
@@ -22,6 +23,7 @@
 #include "shared/api/request_warnings.h"
 #include "shared/api/store_rules.h"
 #include "shared/api/unknown_name.h"
+#include "shared/checks/plain_settings.h"
 #include "shared/core/clock.h"
 #include "shared/core/quoted_list.h"
 #include "shared/core/wording.h"
@@ -121,13 +123,34 @@ api::RequestPreview previewOfLockedSecret(const core::Error &refusal)
     return preview;
 }
 
-void addRules(Transaction &tx, const domain::ScopeTarget &place, api::RequestType type,
-              api::RequestPreview &preview)
+/// `listed` is the secret's list of plain keys.
+void addPlainKeys(const QStringList &listed, const api::RequestDraft &draft,
+                  const QString &secretRef, api::RequestPreview &preview)
+{
+    // A change to the whole secret makes it a single value, but a read gets whatever it holds.
+    const bool isOneValue =
+        preview.secretForm == "text"_L1 ||
+        (api::isOfWholeSecret(draft.targetProviderType, draft.targetProviderConfig,
+                              draft.targetKeys) &&
+         (draft.type == api::RequestType::Patch || preview.secretForm.isEmpty()));
+    for (const QString &key :
+         draft.targetKeys.isEmpty() ? std::as_const(preview.secretKeys) : draft.targetKeys) {
+        if (checks::isListedKey(listed, key, secretRef, isOneValue))
+            preview.plainKeys.append(key);
+    }
+    preview.plainText = domain::plainKeysText(preview.plainKeys);
+}
+
+void addRules(Transaction &tx, const domain::Caller &caller, const domain::ScopeTarget &place,
+              const api::RequestDraft &draft, api::RequestPreview &preview)
 {
     preview.isProduction =
         place.environmentType && *place.environmentType == api::EnvironmentType::Prod;
     auto [policies, workflows] = storage::workflows::listWithPoliciesFor(tx, place);
-    const auto rules = domain::resolvePolicy(std::move(policies), workflows, place, type);
+    if (!preview.isLocked && domain::maySeeCurrentValues(caller, place))
+        addPlainKeys(domain::plainKeysUnder(policies, workflows, place), draft,
+                     place.location.effectiveRef, preview);
+    const auto rules = domain::resolvePolicy(std::move(policies), workflows, place, draft.type);
     if (!rules.workflow)
         return;
     preview.maxAccessSeconds = rules.workflow->maxAccessSeconds;
@@ -270,7 +293,7 @@ Result<AuditedPreview> previewAt(Transaction &tx, const domain::CallContext &cal
     // workflow. The preview still shows the keys.
     if (domain::checkExpectedOwner({.projectId = draft.projectId, .environment = draft.environment},
                                    found->place))
-        addRules(tx, found->place, draft.type, preview.value);
+        addRules(tx, call.actor, found->place, draft, preview.value);
     return preview;
 }
 

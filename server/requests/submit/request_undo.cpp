@@ -1,6 +1,7 @@
 #include "server/requests/submit/request_undo.h"
 
 #include "server/platform/common/not_found.h"
+#include "server/requests/plain/plain_change_rules.h"
 #include "server/requests/query/team_changes.h"
 #include "server/requests/request_audit.h"
 #include "server/requests/request_permissions.h"
@@ -49,12 +50,16 @@ Result<api::UndoPreview> RequestUndo::preview(const domain::CallContext &call,
         const auto undone = findUndoable(tx, call, id);
         if (!undone)
             return failure(undone);
+        api::UndoPreview preview{.exposureText =
+                                     m_submission.plainChanges().exposureTextOfUndo(tx, *undone)};
         if (undone->deletesSecret)
-            return api::UndoPreview{.warnings = {u"restores_secret"_s}};
-        const bool isChanged = storage::request_warnings::isChangedAfterPatch(tx, id);
-        api::UndoPreview preview{.overwriteNewer = isChanged};
-        if (isChanged)
+            preview.warnings.append(u"restores_secret"_s);
+        else
+            preview.overwriteNewer = storage::request_warnings::isChangedAfterPatch(tx, id);
+        if (preview.overwriteNewer.value_or(false))
             preview.warnings.append(u"changed_since"_s);
+        if (!preview.exposureText.isEmpty())
+            preview.warnings.append(domain::exposureWarning.toString());
         return preview;
     });
 }

@@ -174,13 +174,14 @@ Result<std::vector<AccessRequest>> SetSubmission::prepare(Transaction &tx,
 
     std::vector<AccessRequest> requests;
     requests.reserve(members.size());
-    for (const Staged &member : members) {
+    for (Staged &member : members) {
         auto request = m_submission.prepare(tx, call, member.id, member.submission, member.found);
         if (!request)
             return failureOfMember(requests.size(), request.error());
         if (const auto fits = domain::checkMayJoin(*request, requests, core::SystemClock().now());
             !fits)
             return failureOfMember(requests.size(), fits.error());
+        m_submission.plainChanges().addCopies(tx, member.submission, *request, member.wraps);
         request->setId = members.front().id;
         request->setSize = std::ssize(members);
         requests.push_back(std::move(*request));

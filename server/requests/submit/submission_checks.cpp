@@ -10,7 +10,6 @@
 #include "shared/api/provider_types.h"
 #include "shared/api/secret_size.h"
 #include "shared/api/store_rules.h"
-#include "shared/checks/reason_check.h"
 #include "shared/core/clock.h"
 #include "shared/core/wording.h"
 
@@ -113,8 +112,7 @@ Result<void> checkValue(const Submission &submission, const SubmittedValue &valu
         if (!fault.isEmpty())
             return failure(ErrorCode::InvalidValue, fault, value.pointer);
     }
-    const auto typed = checkValueType(submission, value);
-    return typed ? checks::checkReason(submission.justification, value.value) : typed;
+    return checkValueType(submission, value);
 }
 
 Result<void> checkWholeValue(const Submission &submission)

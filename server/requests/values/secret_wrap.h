@@ -31,6 +31,8 @@ struct SecretWrap
     std::optional<api::ValueType> type = {};
     /// The encrypted result of the value checks. Empty if the value wasn't checked.
     QByteArray checkResult = {};
+    /// The encrypted copy of a plain key's new value. Empty if the value is hidden.
+    QByteArray plainValue = {};
     core::Timestamp expiresAt = {};
     /// True if the wrap had expired when the row was read, according to the database's clock.
     bool expired = false;

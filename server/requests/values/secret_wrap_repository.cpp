@@ -54,13 +54,13 @@ domain::SecretWrap wrapFrom(const Row &row)
     return wrap;
 }
 
-const RowInserts
-    insertWraps(u"INSERT INTO secret_wraps (id, request_id, key_name, "
-                u"encrypted_value, nonce, data_key_ciphertext, kms_key_id, "
-                "byte_length, is_binary, value_type, check_result, expires_at) VALUES "_s,
-                u"(?, ?, ?, ?, ?, ?, ?, ?, ?, nullif(?::text, ''), "
-                u"nullif(?::bytea, ''), "_s +
-                    endOfLifetime + u')');
+const RowInserts insertWraps(
+    u"INSERT INTO secret_wraps (id, request_id, key_name, "
+    u"encrypted_value, nonce, data_key_ciphertext, kms_key_id, "
+    "byte_length, is_binary, value_type, check_result, plain_value, expires_at) VALUES "_s,
+    u"(?, ?, ?, ?, ?, ?, ?, ?, ?, nullif(?::text, ''), "
+    u"nullif(?::bytea, ''), nullif(?::bytea, ''), "_s +
+        endOfLifetime + u')');
 
 std::vector<SqlValue> valuesOf(std::span<const domain::SecretWrap> wraps, const Lifetime &lifetime)
 {
@@ -70,7 +70,7 @@ std::vector<SqlValue> valuesOf(std::span<const domain::SecretWrap> wraps, const 
                       {wrap.id, wrap.requestId, wrap.keyName, wrap.encryptedValue, wrap.nonce,
                        wrap.dataKeyCiphertext, wrap.kmsKeyId, wrap.byteLength, wrap.isBinary,
                        wrap.type ? api::toName(*wrap.type) : QString(), wrap.checkResult,
-                       lifetime.start, lifetime.seconds});
+                       wrap.plainValue, lifetime.start, lifetime.seconds});
     return values;
 }
 
@@ -197,6 +197,22 @@ std::vector<domain::SecretWrap> wraps::listCheckResults(Transaction &tx,
                          .requestId = row.uuid("request_id"_L1),
                          .keyName = row.text("key_name"_L1),
                          .checkResult = row.bytes("check_result"_L1)});
+    return wraps;
+}
+
+std::vector<domain::SecretWrap> wraps::listPlainValues(Transaction &tx,
+                                                       const QList<QUuid> &requestIds)
+{
+    static const QString listCopies = uR"(
+        SELECT id, request_id, key_name, plain_value FROM secret_wraps
+        WHERE request_id = ANY (?::uuid[]) AND plain_value IS NOT NULL)"_s;
+
+    std::vector<domain::SecretWrap> wraps;
+    for (const auto rows = tx.query(listCopies, {arrayOf(requestIds)}); const Row &row : rows)
+        wraps.push_back({.id = row.uuid("id"_L1),
+                         .requestId = row.uuid("request_id"_L1),
+                         .keyName = row.text("key_name"_L1),
+                         .plainValue = row.bytes("plain_value"_L1)});
     return wraps;
 }
 

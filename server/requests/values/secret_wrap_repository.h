@@ -69,6 +69,9 @@ lockOfRequests(Transaction &tx, const QList<QUuid> &requestIds, int limit);
 /// result are filled in.
 [[nodiscard]] std::vector<domain::SecretWrap> listCheckResults(Transaction &tx,
                                                                const QList<QUuid> &requestIds);
+/// Lists the wraps that have a plain copy, with only their IDs, key name and that copy.
+[[nodiscard]] std::vector<domain::SecretWrap> listPlainValues(Transaction &tx,
+                                                              const QList<QUuid> &requestIds);
 
 /// Locks and returns the request's wraps in the order of their IDs. Skips the first `offset`, and
 /// stops before their values exceed `maxBytes`.

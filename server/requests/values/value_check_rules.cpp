@@ -21,14 +21,19 @@ QString checkedValuesText(qsizetype checked, qsizetype total)
                       : u"The values were checked for common mistakes only."_s;
 }
 
+bool isIndependentApprover(const Caller &caller, const AccessRequest &request)
+{
+    if (caller.id == request.requesterId || isSupplier(request, caller.id))
+        return false;
+    return checkIsVoter(caller, request) || holdsEmergencyRole(caller, request);
+}
+
 bool maySeeValueChecks(const Caller &caller, const AccessRequest &request, core::Timestamp now)
 {
     const bool canHaveResults =
         request.isPatch() && !request.undoesId && !request.deletesSecret && !request.isSigned();
-    if (!canHaveResults || !request.isPending() || request.expiresAt <= now ||
-        caller.id == request.requesterId || isSupplier(request, caller.id))
-        return false;
-    return checkIsVoter(caller, request) || holdsEmergencyRole(caller, request);
+    return canHaveResults && request.isPending() && request.expiresAt > now &&
+           isIndependentApprover(caller, request);
 }
 
 api::ValueChecks valueChecksOf(const api::AccessRequest &request,

@@ -9,9 +9,12 @@
 
 namespace sb::domain {
 
-/// True if the caller may approve this pending change, normally or in an emergency. Always false
-/// for the requester and for colleagues who supply a value, so that someone who steals their login
-/// learns nothing about a value that is already stored.
+/// True if the caller may approve the request, normally or in an emergency. Always false for the
+/// requester and for colleagues who supply a value, so that someone who steals their login learns
+/// nothing about a value that is already stored.
+[[nodiscard]] bool isIndependentApprover(const Caller &caller, const AccessRequest &request);
+
+/// True for an independent approver of a pending change that has values to check.
 [[nodiscard]] bool maySeeValueChecks(const Caller &caller, const AccessRequest &request,
                                      core::Timestamp now);
 
