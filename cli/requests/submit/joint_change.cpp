@@ -135,15 +135,18 @@ int changeTogether(Session &session, const Invocation &given,
     for (std::size_t at = 0; at < targets.size(); ++at)
         targets[at].typed = prepareForValues(session, RequestTargets(1, targets[at]), outlines[at]);
     std::vector<client::PatchValue> entered;
+    std::vector<std::size_t> owners;
     confirmTargets(session, given, targets, api::RequestType::Patch, {}, [&] {
         for (std::size_t at = 0; at < targets.size(); ++at) {
             enterValuesOfSecret(session, perSecret[at], targets[at], values[at]);
-            for (const client::PatchValue &each : values[at].all())
-                entered.push_back({.value = each.value.clone()});
+            for (const client::PatchValue &each : values[at].all()) {
+                entered.push_back({.keyName = each.keyName, .value = each.value.clone()});
+                owners.push_back(at);
+            }
         }
     });
     return submitChangesTogether(session, given, targets, [&] {
-        keepValuesOutOfReason(session, given, targets, entered);
+        keepValuesOutOfReason(session, given, targets, entered, owners);
         return jointSetOf(targets, values, true);
     });
 }

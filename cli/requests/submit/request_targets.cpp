@@ -15,6 +15,7 @@
 #include "shared/api/request_text.h"
 #include "shared/api/request_warnings.h"
 #include "shared/api/store_rules.h"
+#include "shared/checks/plain_settings.h"
 #include "shared/checks/reason_check.h"
 #include "shared/client/inventory_api.h"
 #include "shared/core/wording.h"
@@ -90,11 +91,31 @@ client::ApiResult<api::AccessRequest> sendTarget(const SendDraft &send, const Re
     return made;
 }
 
-client::ApiResult<void> checkReasonOf(const client::RequestDraft &draft,
-                                      const std::vector<client::PatchValue> &values)
+bool showsAsPlain(Session &session, const RequestTarget &target, const client::PatchValue &value)
 {
-    for (const client::PatchValue &each : values) {
-        if (const auto checked = checks::checkReason(draft.justification, each.value); !checked)
+    if (!checks::plainValueOf(value.value.view(), api::ValueType::String))
+        return false;
+    const api::RequestPreview preview =
+        target.preview ? *target.preview
+                       : fetchPreview(session,
+                                      previewDraftOf(target.draft, api::RequestType::Patch,
+                                                     QStringList{value.keyName}, {}),
+                                      QDeadlineTimer());
+    return preview.plainKeys.contains(value.keyName);
+}
+
+client::ApiResult<void> checkReasonOf(Session &session, const RequestTargets &targets,
+                                      const std::vector<client::PatchValue> &values,
+                                      const std::vector<std::size_t> &owners)
+{
+    for (std::size_t at = 0; at < values.size(); ++at) {
+        const auto checked =
+            checks::checkReason(targets.front().draft.justification, values[at].value);
+        const auto isPlain = [&](const RequestTarget &target) {
+            return showsAsPlain(session, target, values[at]);
+        };
+        if (!checked && !(owners.empty() ? std::ranges::all_of(targets, isPlain)
+                                         : isPlain(targets.at(owners.at(at)))))
             return refusedHere(checked.error());
     }
     return {};
@@ -130,6 +151,13 @@ QStringList likelyMistakes(const api::RequestPreview &preview, const client::Req
             lines.append(u"Warning: "_s + terminalSafe(*text));
     }
     return lines;
+}
+
+QStringList exposureLines(const api::UndoPreview &preview)
+{
+    return preview.exposureText.isEmpty()
+               ? QStringList()
+               : QStringList{terminalSafe(u"Warning: "_s + preview.exposureText)};
 }
 
 QStringList outdatedImportLines(Session &session, const RequestTarget &target,
@@ -348,11 +376,12 @@ bool asksForOtherReason(Session &session, const Invocation &given, const client:
 }
 
 void keepValuesOutOfReason(Session &session, const Invocation &given, RequestTargets &targets,
-                           const std::vector<client::PatchValue> &values)
+                           const std::vector<client::PatchValue> &values,
+                           const std::vector<std::size_t> &owners)
 {
     client::RequestDraft &first = targets.front().draft;
     for (;;) {
-        auto checked = checkReasonOf(first, values);
+        auto checked = checkReasonOf(session, targets, values, owners);
         if (checked || !asksForOtherReason(session, given, checked.error(), first))
             return session.orStop(std::move(checked));
         for (RequestTarget &target : targets)

@@ -49,6 +49,9 @@ using RequestTargets = std::vector<RequestTarget>;
 [[nodiscard]] QStringList likelyMistakes(const api::RequestPreview &preview,
                                          const client::RequestDraft &draft);
 
+/// Returns a terminal-safe warning if the undo would make a hidden value visible.
+[[nodiscard]] QStringList exposureLines(const api::UndoPreview &preview);
+
 /// Returns terminal-safe lines if someone else has changed any of the imported keys since the user
 /// last saw them.
 [[nodiscard]] QStringList outdatedImportLines(Session &session, const RequestTarget &target,
@@ -121,10 +124,12 @@ void askForReason(const Invocation &given, RequestTargets &targets, const QStrin
 [[nodiscard]] bool asksForOtherReason(Session &session, const Invocation &given,
                                       const client::ApiError &refusal, client::RequestDraft &draft);
 
-/// Asks for another reason while the one that the targets share contains a value, or ends the
-/// command if prompting isn't possible. Call this before several requests are sent.
+/// Asks for another reason while the one that the targets share contains a hidden value, or ends
+/// the command if prompting isn't possible. Call this before several requests are sent. `owners`
+/// has the index of each value's target, or is empty if all the targets get all the values.
 void keepValuesOutOfReason(Session &session, const Invocation &given, RequestTargets &targets,
-                           const std::vector<client::PatchValue> &values);
+                           const std::vector<client::PatchValue> &values,
+                           const std::vector<std::size_t> &owners = {});
 
 using SendDraft =
     std::function<client::ApiResult<api::AccessRequest>(const client::RequestDraft &)>;

@@ -112,8 +112,9 @@ RequestTargets undosOf(const VisibleSet &set, const client::RequestDraft &draft,
 
 /// Returns the undos that are possible, and adds the others to `skipped`. Sets
 /// `overwriteNewer` to what the preview asks for, which is true if the secret was changed again.
+/// Adds the undos that would make a hidden value visible to `exposures`.
 RequestTargets possibleUndos(Session &session, const VisibleSet &set, const RequestTargets &undos,
-                             SkippedMembers &skipped)
+                             SkippedMembers &skipped, SecretNotes &exposures)
 {
     if (undos.empty())
         return {};
@@ -137,8 +138,9 @@ RequestTargets possibleUndos(Session &session, const VisibleSet &set, const Requ
                          core::quoted(member.shownName()))),
                  exit_codes::refused);
         possible.push_back(undos[at]);
-        possible.back().draft.overwriteNewer =
-            undoPreview.value_or(api::UndoPreview()).overwriteNewer;
+        const api::UndoPreview found = undoPreview.value_or(api::UndoPreview());
+        possible.back().draft.overwriteNewer = found.overwriteNewer;
+        exposures.add(undos[at].name, exposureLines(found));
     }
     return possible;
 }
@@ -351,14 +353,16 @@ int undoSet(Session &session, const Invocation &given, const QUuid &id,
     const VisibleSet set = finishedChangesOf(session, id);
     SkippedMembers skipped{.notes = SecretNotes(static_cast<std::size_t>(set.state.size)),
                            .hidden = set.state.size - std::ssize(set.members)};
+    SecretNotes exposures(static_cast<std::size_t>(set.state.size));
     RequestTargets members =
-        possibleUndos(session, set, undosOf(set, draft, repeatsUndos, skipped), skipped);
+        possibleUndos(session, set, undosOf(set, draft, repeatsUndos, skipped), skipped, exposures);
     if (members.empty()) {
         std::ranges::for_each(skipped.lines(), printError);
         stop(u"Nothing in this set can be undone."_s, exit_codes::conflict);
     }
     if (!overwrites)
         stopAtNewerValues(members);
+    confirmWarnings(session, given, exposures.lines(), Concern::LikelyMistake);
     if (const auto open = set.state.openUndoId)
         confirmWarnings(session, given, QStringList{u"Warning: "_s + openUndoText(*open)},
                         Concern::Routine);

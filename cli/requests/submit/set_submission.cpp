@@ -312,8 +312,14 @@ int submitWholeValues(Session &session, const Invocation &given, RequestTargets 
                                               .copiedWrapId = values[at].copiedWrapId});
         return set;
     };
+    std::vector<client::PatchValue> named;
+    std::vector<std::size_t> owners;
+    for (const client::PatchValue &each : values) {
+        owners.push_back(named.size());
+        named.push_back({.keyName = api::valueKey.toString(), .value = each.value.clone()});
+    }
     if (targets.size() == 1) {
-        keepValuesOutOfReason(session, given, targets, values);
+        keepValuesOutOfReason(session, given, targets, named, owners);
         return submitEach(session, given, targets, [&](const client::RequestDraft &draft) {
             const client::SetDraft set = setWithValues({{.draft = draft}});
             const client::SetMemberDraft &only = set.members.front();
@@ -326,7 +332,7 @@ int submitWholeValues(Session &session, const Invocation &given, RequestTargets 
             confirmPlain({lock::typedLocationOf(target.draft)}, target.typed);
     }
     return submitChangesTogether(session, given, targets, [&] {
-        keepValuesOutOfReason(session, given, targets, values);
+        keepValuesOutOfReason(session, given, targets, named, owners);
         return setWithValues(targets);
     });
 }

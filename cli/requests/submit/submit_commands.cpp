@@ -293,6 +293,7 @@ int submitUndo(Session &session, const Invocation &given, const QUuid &undone,
     if (preview.warnings.contains("changed_since"_L1) && !given.has(anywayOption))
         stop(model::warningText(u"changed_since"_s) +
              u" If this is intended, add %1."_s.arg(anywayOption));
+    confirmWarnings(session, given, exposureLines(preview), Concern::LikelyMistake);
     return submitAcceptedUndo(session, given, undone, preview, draft);
 }
 

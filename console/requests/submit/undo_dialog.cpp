@@ -11,6 +11,12 @@ namespace sb::console {
 
 using namespace Qt::StringLiterals;
 
+QString undoWarningText(const api::UndoPreview &preview, const QString &code)
+{
+    return code == "exposes_hidden_value"_L1 ? oneLine(preview.exposureText)
+                                             : model::warningText(code);
+}
+
 UndoDialog::UndoDialog(Session &session, const api::AccessRequest &request, Start start,
                        QWidget *parent)
     : RequestForm(session,
@@ -94,7 +100,7 @@ void UndoDialog::fetchWarnings()
         for (const QString &code : response->warnings) {
             // Skip this warning, because the effect note already says the same.
             if (code != "restores_secret"_L1)
-                texts.append(model::warningText(code));
+                texts.append(undoWarningText(*response, code));
             if (model::warningLevel(code) == "danger"_L1)
                 tone = Tone::Bad;
         }

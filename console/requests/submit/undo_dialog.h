@@ -9,6 +9,9 @@
 
 namespace sb::console {
 
+/// Returns the text for one of the preview's warning codes.
+[[nodiscard]] QString undoWarningText(const api::UndoPreview &preview, const QString &code);
+
 class UndoDialog final : public RequestForm
 {
     Q_OBJECT

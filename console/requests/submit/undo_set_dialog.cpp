@@ -2,6 +2,7 @@
 
 #include "console/requests/fields/key_card.h"
 #include "console/requests/submit/set_again.h"
+#include "console/requests/submit/undo_dialog.h"
 #include "console/requests/text/request_words.h"
 #include "console/requests/view/set_members.h"
 #include "console/session/error_text.h"
@@ -144,9 +145,9 @@ void UndoSetDialog::takeCheck(std::size_t member, const client::MemberCheck &res
     }
     note = oneLine(keysText(m_members[member]));
     for (const QString &code : result.undoPreview->warnings)
-        note.addItem(model::warningText(code), model::warningLevel(code) == "danger"_L1
-                                                   ? Emphasis::Alarm
-                                                   : Emphasis::Caution);
+        note.addItem(undoWarningText(*result.undoPreview, code),
+                     model::warningLevel(code) == "danger"_L1 ? Emphasis::Alarm
+                                                              : Emphasis::Caution);
     if (!result.undoPreview->warnings.isEmpty())
         m_warned.append(m_members[member].shownName());
     m_undos.push_back({.member = member, .overwriteNewer = result.undoPreview->overwriteNewer});
