@@ -8,6 +8,7 @@
 #include "shared/api/store_rules.h"
 #include "shared/api/typed_value.h"
 #include "shared/checks/plain_settings.h"
+#include "shared/codec/json_fault.h"
 #include "shared/core/quoted_list.h"
 #include "shared/model/request_warning.h"
 
@@ -144,9 +145,11 @@ std::optional<api::PlainValue> plainCopyOf(const api::AccessRequest &change, con
     if (!change.plainKeys.contains(key))
         return std::nullopt;
     auto copy = checks::plainValueOf(value.view(), api::ValueType::String);
-    // A JSON object would turn a single value into a secret with keys, which may be hidden. Search
-    // rather than parse, because a malformed one contains the same values.
-    if (!copy || (key == api::keyOfPlainSecret && copy->text.contains(u'{')))
+    if (!copy)
+        return std::nullopt;
+    // A JSON object can contain hidden keys, even if it's malformed or has a byte order mark.
+    if (key == api::keyOfPlainSecret &&
+        codec::looksLikeJsonObject(QString(copy->text).remove(QChar::ByteOrderMark).toUtf8()))
         return std::nullopt;
     copy->type = api::apparentTypeOf(value);
     return copy;
