@@ -162,6 +162,7 @@ QJsonObject objectSchemas()
         {u"OpenedInvitation"_s, responseSchema<api::OpenedInvitation>()},
         {u"Overview"_s, responseSchema<api::Overview>()},
         {u"PatchRequest"_s, creationSchema<api::AccessRequest>()},
+        {u"PlainValue"_s, responseSchema<api::PlainValue>()},
         {u"Policy"_s, responseSchema<api::Policy>()},
         {u"PolicyApprover"_s, responseSchema<api::PolicyApprover>()},
         {u"PolicyEdit"_s, replacementSchema<api::WrittenPolicy>()},

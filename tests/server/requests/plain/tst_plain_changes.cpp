@@ -162,7 +162,8 @@ private Q_SLOTS:
         const Reply preview = m_broker->tryPreview({id});
         const QJsonValue shown = preview.json()[u"items"][0][u"request"];
         QCOMPARE(rowsOf(shown), expected);
-        QVERIFY2(summaryOf(shown).endsWith(u"Already up to date: “SAME”."_s), preview.body);
+        QVERIFY2(summaryOf(shown).endsWith(u"Already up to date: “SAME”."_s),
+                 preview.body.constData());
         QVERIFY(preview.body.contains(R"("after":{"text":"5000","type":"number"})"));
         QCOMPARE(preview.body.count("is_unchanged"), 1);
         QVERIFY(!preview.body.contains("hunter"));
@@ -206,7 +207,7 @@ private Q_SLOTS:
         const Reply decided = m_broker->decide(u"approve"_s, {id});
         QCOMPARE(m_broker->statusOf(id), u"pending"_s);
         for (const Reply &reply : {made, decided})
-            QVERIFY2(reply.status < 300 && !reply.body.contains("marker"), reply.body);
+            QVERIFY2(reply.status < 300 && !reply.body.contains("marker"), reply.body.constData());
         QVERIFY(!m_broker->get(u"/api/v1/requests?with_summary=true"_s, colleague)
                      .body.contains("marker"));
     }
@@ -309,7 +310,7 @@ private Q_SLOTS:
         for (const QJsonObject &source : {generated, asked}) {
             const Reply reply = m_broker->trySubmit(patch(u"dev/random"_s, {{url, source}}));
             QCOMPARE(pointerOf(reply), u"/key_values/URL"_s);
-            QVERIFY2(reply.body.contains("is a plain key"), reply.body);
+            QVERIFY2(reply.body.contains("is a plain key"), reply.body.constData());
             successOf(m_broker->trySubmit(patch(u"dev/random"_s, {{password, source}})));
         }
     }
