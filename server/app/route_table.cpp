@@ -147,6 +147,7 @@ void addApiRoutes(handlers::Routes &routes, ServiceSet &set)
     addSecretPageRoutes(routes, set.secretPages, set.config.pagesUrl);
     addSecretHistoryRoutes(routes, set.unitOfWork);
     addPreviewRoutes(routes, set.unitOfWork);
+    addComparisonRoutes(routes, set.comparisons, set.requestWatch);
     addClaimRoutes(routes, set.jobQueue, set.idleAgents, set.queueWatch, set.wrapExchange);
     addJobResultRoutes(routes, set.jobQueue, set.wrapExchange);
     addAgentWrapRoutes(routes, set.wrapExchange);

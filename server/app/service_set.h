@@ -74,6 +74,7 @@
 #include "server/policies/workflow_admin.h"
 #include "server/projects/environment_admin.h"
 #include "server/projects/project_admin.h"
+#include "server/requests/compare/comparisons.h"
 #include "server/requests/confirm/decision_service.h"
 #include "server/requests/decide/request_comments.h"
 #include "server/requests/decide/request_decision.h"
@@ -220,6 +221,7 @@ struct ServiceSet
     services::RequestQuery requestQuery{unitOfWork, !config.notifications.mail.url.isEmpty(),
                                         valueChecker,
                                         services::PlainChanges(plainSettings, fingerprints)};
+    services::Comparisons comparisons{unitOfWork, plainSettings};
     services::OverviewQuery overviewQuery{unitOfWork, clock};
     services::RequestSubmission submission;
     services::RequestUndo undo{unitOfWork, submission};

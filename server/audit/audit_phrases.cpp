@@ -177,6 +177,8 @@ constexpr AuditPhrase phrasesOfActions[] = {
     {u"secret.changed_outside", u"detected|detect that {secret} was created outside Secret Broker",
      u"kind=appeared"},
     {u"secret.changed_outside", u"detected|detect that {secret} was changed outside Secret Broker"},
+    {u"secret.compare", u"compared|compare {word:left} with {word:right}"},
+    {u"secret.compare", u"compared|compare secrets"},
     {u"secret.due.set", u"marked|mark {secret} as never due", u"never_due"},
     {u"secret.due.set", u"changed|change the due date of {secret}"},
     {u"secret.forget_values", u"deleted|delete the stored plain values of {#count:secret}"},

@@ -7,6 +7,7 @@
 #include "shared/api/agent.h"
 #include "shared/api/argocd.h"
 #include "shared/api/audit_event.h"
+#include "shared/api/comparison.h"
 #include "shared/api/coverage.h"
 #include "shared/api/decision.h"
 #include "shared/api/discovered_secret.h"
@@ -111,6 +112,11 @@ QJsonObject objectSchemas()
         {u"SecretFolder"_s, responseSchema<api::SecretFolder>()},
         {u"Comment"_s, responseSchema<api::Comment>()},
         {u"CommentInput"_s, creationSchema<api::Comment>()},
+        {u"ComparedKey"_s, responseSchema<api::ComparedKey>()},
+        {u"ComparedSide"_s, responseSchema<api::ComparedSide>()},
+        {u"Comparison"_s, responseSchema<api::Comparison>()},
+        {u"ComparisonInput"_s, creationSchema<api::ComparisonInput>()},
+        {u"ComparisonRow"_s, responseSchema<api::ComparisonRow>()},
         {u"Correction"_s, responseSchema<api::Correction>()},
         {u"CreatedApiToken"_s, responseWithSecretSchema<api::ApiToken>()},
         {u"CreatedInvitation"_s, responseSchema<api::WithAccess<api::Invitation>>()},
@@ -200,6 +206,7 @@ QJsonObject objectSchemas()
         {u"SecretWatchEdit"_s, changeSchema<api::SecretDetails>()},
         {u"SecretsSummary"_s, responseSchema<api::SecretsSummary>()},
         {u"SignedInUser"_s, responseSchema<api::SignedInUser>()},
+        {u"StartedComparison"_s, responseSchema<api::StartedComparison>()},
         {u"Store"_s, responseSchema<api::Store>()},
         {u"StoreAgent"_s, responseSchema<api::StoreAgent>()},
         {u"StoreAliasDrop"_s, changeSchema<api::StoreAliasDrop>()},

@@ -3,6 +3,7 @@
 #include <QString>
 
 namespace sb::services {
+class Comparisons;
 class DecisionService;
 class OverviewQuery;
 class PolicySimulation;
@@ -40,6 +41,8 @@ void addSignedSubmitRoutes(Routes &routes, const services::SignedSubmission &sub
 void addSetRoutes(Routes &routes, const services::SetSubmission &sets, const QString &pagesUrl);
 void addPreviewRoutes(Routes &routes, const services::UnitOfWork &unitOfWork);
 void addSecretHistoryRoutes(Routes &routes, const services::UnitOfWork &unitOfWork);
+void addComparisonRoutes(Routes &routes, const services::Comparisons &comparisons,
+                         services::RequestWatch &watch);
 void addSimulationRoutes(Routes &routes, const services::PolicySimulation &simulation);
 void addOverviewRoutes(Routes &routes, const services::OverviewQuery &query);
 void addDecisionRoutes(Routes &routes, const services::RequestDecision &decisions,

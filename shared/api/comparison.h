@@ -61,13 +61,16 @@ struct ComparedSide
     QString name = {};
     /// A short column heading that tells this side from the other, such as `staging`.
     QString title = {};
+    /// False if the server knows of no secret on this side.
+    bool isKnown = true;
 
     bool operator==(const ComparedSide &) const = default;
 
     static constexpr auto fields()
     {
         return FieldList{field("name", &ComparedSide::name).readable(),
-                         field("title", &ComparedSide::title).readable()};
+                         field("title", &ComparedSide::title).readable(),
+                         field("is_known", &ComparedSide::isKnown).readable()};
     }
 };
 
@@ -103,7 +106,7 @@ struct ComparisonRow
     QString label = {};
     /// The secret's path inside the folders. Empty if two secrets are compared.
     QString secretPath = {};
-    /// `value` for a secret that is a single value.
+    /// `value` for a secret that is a single value. Empty if the secret's keys are unknown.
     QString keyName = {};
     OpenEnum<ComparisonOutcome> outcome = ComparisonOutcome::Unknown;
     ComparedKey left = {};

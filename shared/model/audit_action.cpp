@@ -114,6 +114,7 @@ constexpr AuditAction namedActions[] = {
     {u"second_factor.use_key", u"Use security key"},
     {u"secret.acknowledge", u"Acknowledge outside change"},
     {u"secret.changed_outside", u"Detect outside change"},
+    {u"secret.compare", u"Compare secrets"},
     {u"secret.due.set", u"Set due date"},
     {u"secret.forget_values", u"Delete stored plain values"},
     {u"secret.inspect", u"Ask agent for keys"},

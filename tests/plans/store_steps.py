@@ -4,6 +4,7 @@ import base64
 import hashlib
 import os
 import secrets
+import urllib.parse
 
 from company_rows import MOUNT
 from harness import ProgramError
@@ -48,6 +49,16 @@ def changes_outside(stage):
     stage.api(f"PUT {path}/due", {"due_at": "2099-01-01T00:00:00Z"})
     for is_watched in (False, True):
         stage.api(f"PUT {path}/watch", {"outside_changes": is_watched})
+
+
+@repeated
+def comparisons(stage):
+    team = stage.team
+    for left, right in ((team.secrets["dev"][0].ref, team.secrets["prod"][0].ref), (f"{team.folder}dev/", f"{team.folder}prod/")):
+        sides = {"left": f"{team.agent.store}:{left}", "right": f"{team.agent.store}:{right}"}
+        started = stage.api("POST comparisons", sides)
+        stage.api("GET comparisons?" + urllib.parse.urlencode(sides | started))
+    stage.finish_jobs(team.agent)
 
 
 @at_scale

@@ -6,6 +6,7 @@
 #include "server/requests/query/state_tag_repository.h"
 
 #include <atomic>
+#include <chrono>
 #include <memory>
 #include <mutex>
 
@@ -15,6 +16,10 @@ namespace sb::services {
 class RequestWatch
 {
 public:
+    /// Delays a response if there is no room to wait, so that a client that retries at once doesn't
+    /// spin.
+    static constexpr std::chrono::seconds pauseWithoutRoom{2};
+
     /// One waiting call.
     struct Watcher
     {

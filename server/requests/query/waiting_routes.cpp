@@ -12,9 +12,6 @@ using contract::WaitTarget;
 
 namespace {
 
-/// Delays the 304 if there is no room to wait, so that a client that retries at once doesn't spin.
-constexpr std::chrono::seconds pauseWithoutRoom{2};
-
 QByteArray quotedTagOf(const storage::StateTags &tags)
 {
     constexpr qsizetype bytes = 16;
@@ -36,7 +33,7 @@ Response notModified(const Request &request, services::RequestWatch &watch,
                          .mayHaveResult = [watcher] { return watcher->hasChanged.load(); },
                          .prepareChecks = [&watch] { watch.check(); }};
     else
-        response.pause = pauseWithoutRoom;
+        response.pause = services::RequestWatch::pauseWithoutRoom;
     return response;
 }
 

@@ -4,6 +4,7 @@
 #include "server/platform/transactions/unit_of_work.h"
 #include "server/requests/submit/secret_place.h"
 #include "shared/api/resolved_secret.h"
+#include "shared/api/secret_name.h"
 
 namespace sb::services {
 
@@ -15,6 +16,11 @@ namespace sb::services {
 /// list the secret. Apart from that, the result depends only on secrets that the caller may list.
 [[nodiscard]] core::Result<api::ResolvedSecret> resolveSecretName(const UnitOfWork &unitOfWork,
                                                                   const domain::CallContext &call,
+                                                                  const QString &text);
+/// The same inside a transaction. `names` must have all stores.
+[[nodiscard]] core::Result<api::ResolvedSecret> resolveSecretName(storage::Transaction &tx,
+                                                                  const domain::Caller &caller,
+                                                                  const api::SecretNames &names,
                                                                   const QString &text);
 
 /// Returns InvalidTarget if a change would create a secret whose path matches the name (or Vault

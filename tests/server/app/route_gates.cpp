@@ -221,6 +221,8 @@ const std::map<QByteArray, QString> &gates()
         {"GET /api/v1/secrets/{id}", u"secret.list"_s},
         {"GET /api/v1/secrets/{id}/details", u"secret.list"_s},
         {"GET /api/v1/secrets/{id}/history", u"secret.list"_s},
+        {"POST /api/v1/comparisons", u"secret.list"_s},
+        {"GET /api/v1/comparisons", u"secret.list"_s},
         {"POST /api/v1/secrets/{id}/refresh", u"secret.list"_s},
         {"PUT /api/v1/secrets/{id}/due", u"project.edit"_s},
         {"PUT /api/v1/secrets/{id}/watch", u"project.edit"_s},

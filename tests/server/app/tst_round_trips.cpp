@@ -4,6 +4,7 @@
 #include "tests/support/broker/broker_fixture.h"
 #include "tests/support/broker/executed_change.h"
 #include "tests/support/broker/metric_value.h"
+#include "tests/support/services/secret_rows.h"
 
 #include <algorithm>
 #include <chrono>
@@ -123,6 +124,8 @@ const std::vector<CountedRead> &countedReads()
         {"/api/v1/secrets", "", 5},
         {"/api/v1/secrets-summary", "", 5},
         {"/api/v1/secret-names?secret_name=aws-sm/eu:a", "", 4},
+        {"/api/v1/comparisons?left=aws-sm/eu:b&right=aws-sm/eu:c&since=2026-01-01T00:00:00Z", "",
+         17},
         {"/api/v1/audit-events", "", 5},
         {"/api/v1/audit-events/actors", "", 3},
         {"/api/v1/reports/access", "", 10},
@@ -324,6 +327,7 @@ void TestRoundTrips::initTestCase()
         fixture.value("SELECT secret_id FROM access_requests WHERE status = 'executed'");
     m_ids["store"] = fixture.value(
         "INSERT INTO stores (provider_type, name) VALUES ('aws-sm', 'eu') RETURNING id");
+    fixture.sql(test::listedSecret("eu", "aws-sm", "b"));
     // Logs both in.
     for (const QString &who : {u"admin"_s, u"developer"_s})
         QCOMPARE(fixture.get(u"/api/v1/users/me"_s, who).status, 200);

@@ -43,6 +43,8 @@ void TestResponseHeaders::onlyNonSensitiveResponsesAreCacheable()
                                                                             : "no-store";
         const QByteArray query = route.path == "/api/v1/secret-names" ? "?secret_name=eu:kv//a"
                                  : route.path == "/api/v1/changes"    ? "?id_prefix=12345678"
+                                 : route.path == "/api/v1/comparisons"
+                                     ? "?left=eu:kv//a&right=eu:kv//b&since=2026-01-01T00:00:00Z"
                                  : route.path == "/api/v1/request-states"
                                      ? "?set_ids=3f2504e0-4f89-41d3-9a0c-0305e82c3301"
                                      : "";

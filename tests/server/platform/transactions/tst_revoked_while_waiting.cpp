@@ -405,6 +405,8 @@ void TestRevokedWhileWaiting::addStoresAndSecrets()
     add("PUT", "/api/v1/secrets/{id}/due", {secret}, {{u"never_due"_s, true}});
     add("PUT", "/api/v1/secrets/{id}/watch", {secret}, {{u"outside_changes"_s, false}});
     add("POST", "/api/v1/secrets/{id}/refresh", {secret});
+    add("POST", "/api/v1/comparisons", {},
+        {{u"left"_s, secret}, {u"right"_s, u"vault/eu:old//b"_s}});
     const QString noticed = u"2026-05-04T09:30:00Z"_s;
     m_fixture->sql("UPDATE secrets SET changed_outside_at = '" + noticed.toLatin1() + '\'');
     add("POST", "/api/v1/secrets/{id}/acknowledge", {secret}, {{u"changed_outside_at"_s, noticed}});
