@@ -135,7 +135,8 @@ public:
         if (kind == "mapping"_L1)
             return idCandidates(pageOf(routes::gitopsAppMappings), asked.begun,
                                 mappingRoutes.description);
-        if ((kind == "name"_L1 && takesSecretNames(asked.command)) || kind == "name-or-id"_L1)
+        if ((kind == "name"_L1 && takesSecretNames(asked.command)) || kind == "name-or-id"_L1 ||
+            kind == "left"_L1 || kind == "right"_L1)
             return candidatesOf(pageOf(routes::secrets, {{names::search, asked.begun}}),
                                 u"secret_name"_s, {});
         if (kind == "secret"_L1)

@@ -22,6 +22,7 @@ namespace sb::cli {
 [[nodiscard]] std::vector<Command> valueCommands();
 [[nodiscard]] std::vector<Command> revealCommands();
 [[nodiscard]] std::vector<Command> runCommands();
+[[nodiscard]] std::vector<Command> compareCommands();
 [[nodiscard]] std::vector<Command> copyCommands();
 [[nodiscard]] std::vector<Command> deleteCommands();
 /// `key` and `lock`.

@@ -71,7 +71,7 @@ const std::vector<Command> &commandTable()
                               reportCommands(),    runCommands(),         trustCommands(),
                               lockCommands(),      invitationCommands(),  protectCommands(),
                               coverageCommands(),  copyCommands(),        deleteCommands(),
-                              changeCommands(),    readCommands()})
+                              changeCommands(),    readCommands(),        compareCommands()})
             std::move(commands.begin(), commands.end(), std::back_inserter(all));
         std::ranges::move(dailyCommands(all), std::back_inserter(all));
         std::ranges::for_each(all, addAliases);
@@ -93,6 +93,7 @@ const std::vector<CommandSection> &commandSections()
           {u"change"_s},
           {u"read"_s},
           {u"run"_s},
+          {u"compare"_s},
           {u"copy"_s},
           {u"delete"_s},
           {u"inbox"_s},

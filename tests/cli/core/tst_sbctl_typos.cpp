@@ -61,6 +61,8 @@ const std::vector<Use> pathUses{
     {Kind::Name, "<name>", "change", "@ --generate PASSWORD --reason x"},
     {Kind::Name, "<name>", "read", "@ --reason x --timeout 1s"},
     {Kind::Name, "<name>", "delete", "@ --reason x"},
+    {Kind::Name, "<left>", "compare", "@ crm/prod/api"},
+    {Kind::Name, "<right>", "compare", "crm/prod/api @"},
     {Kind::Name, "<source>", "copy", "@ crm/prod/api PASSWORD --reason x --timeout 1s"},
     {Kind::Name, "<destination>", "copy", "crm/prod/api @ PASSWORD --reason x --timeout 1s"},
     {Kind::Name, "--also NAME", "change", "crm/prod/api --also @ --generate PASSWORD --reason x"},
