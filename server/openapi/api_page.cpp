@@ -182,15 +182,24 @@ void addSchema(QString &page, const QString &name, const QJsonObject &schema)
         page += u'\n' + kindOf(schema) + u'\n';
     else
         page += u"\n| field | | description |\n|---|---|---|\n"_s;
+    QString details;
     for (auto member = properties.begin(); member != properties.end(); ++member) {
         const QJsonObject about = member.value().toObject();
         // Omit the members that clients just send back unchanged.
         if (about == ignoredMember())
             continue;
+        const QString description = textOf(about, "description"_L1);
+        QString summary = description.section(u"\n\n"_s, 0, 0);
+        // A cell only holds one paragraph, so the rest follows the table.
+        if (const QString rest = description.section(u"\n\n"_s, 1); !rest.isEmpty()) {
+            summary += u" See below."_s;
+            details += u"\n`%1`:\n\n%2\n"_s.arg(member.key(), rest);
+        }
         page += u"| `%1` | %2 | %3 |\n"_s.arg(
             member.key(), required.contains(member.key()) ? u"always"_s : u"optional"_s,
-            typeAndDescription(about, textOf(about, "description"_L1)));
+            typeAndDescription(about, summary));
     }
+    page += details;
     addExample(page, schema.value("examples"_L1).toArray().at(0));
 }
 
