@@ -118,15 +118,8 @@ QString watchNoteOf(Transaction &tx, const SecretDetails &secret)
     return domain::unwatchedText(u"%1/%2"_s.arg(secret.projectName, *secret.environment));
 }
 
-struct DetailsPage
-{
-    /// Without plain values.
-    SecretDetails details = {};
-    /// True if the secret has a list of plain keys, and the caller may see their values.
-    bool showsValues = false;
-};
-
-Result<DetailsPage> detailsPageOf(Transaction &tx, const domain::Caller &caller, const QUuid &id)
+/// Leaves out the plain values.
+Result<SecretDetails> detailsPageOf(Transaction &tx, const domain::Caller &caller, const QUuid &id)
 {
     const auto secret = findListableSecret(tx, caller, id);
     if (!secret)
@@ -194,16 +187,16 @@ Result<DetailsPage> detailsPageOf(Transaction &tx, const domain::Caller &caller,
             details.deleteRequestId = deletion->requestId;
     }
     details.mayEdit = domain::holdsFor(caller, permissions::projectEdit, place);
-    return DetailsPage{.details = details,
-                       .showsValues = reads.workflow && !reads.workflow->plainKeys.isEmpty() &&
-                                      domain::maySeeCurrentValues(caller, place)};
+    details.hasPlainKeys = reads.workflow && !reads.workflow->plainKeys.isEmpty() &&
+                           domain::maySeeCurrentValues(caller, place);
+    return details;
 }
 
 domain::CurrentValues valuesOnPage(Transaction &tx, const PlainSettings &plainSettings,
-                                   const DetailsPage &page)
+                                   const SecretDetails &page)
 {
-    const QUuid id = page.details.id;
-    return page.showsValues ? plainSettings.load(tx, {id}).value(id) : domain::CurrentValues();
+    return page.hasPlainKeys ? plainSettings.load(tx, {page.id}).value(page.id)
+                             : domain::CurrentValues();
 }
 
 } // namespace
@@ -250,14 +243,14 @@ Result<SecretDetails> SecretPages::get(const domain::CallContext &call, const QU
         if (!page)
             return failure(page);
         const domain::CurrentValues current = valuesOnPage(tx, m_plainSettings, *page);
-        for (api::SecretKey &key : page->details.keys) {
+        for (api::SecretKey &key : page->keys) {
             if (!current.isListed(key.name))
                 continue;
             key.value = current.valueOf(key.name);
             key.valueText = key.value ? domain::plainValueText(*key.value)
                                       : api::toName(current.stateOf(key.name));
         }
-        return std::move(page->details);
+        return page;
     });
 }
 
@@ -272,13 +265,13 @@ Result<SecretDetails> SecretPages::refresh(const domain::CallContext &call, cons
             std::ranges::any_of(current.keys.value_or(QStringList()), [&](const QString &key) {
                 return current.stateOf(key) == api::ComparedState::Unknown;
             });
-        const auto asked = askForKeys(tx, call.actor, page->details.id, lacksValues);
+        const auto asked = askForKeys(tx, call.actor, page->id, lacksValues);
         if (!asked)
-            return MaybeAudited<SecretDetails>{.value = std::move(page->details)};
+            return MaybeAudited<SecretDetails>{.value = std::move(*page)};
         page = detailsPageOf(tx, call.actor, id);
         if (!page)
             return failure(page);
-        return MaybeAudited<SecretDetails>{.value = std::move(page->details), .events = {*asked}};
+        return MaybeAudited<SecretDetails>{.value = std::move(*page), .events = {*asked}};
     });
 }
 
@@ -303,7 +296,7 @@ Result<SecretDetails> SecretPages::edit(const domain::CallContext &call, const Q
         auto page = detailsPageOf(tx, call.actor, id);
         if (!page)
             return failure(page);
-        return Audited<SecretDetails>(std::move(page->details), event);
+        return Audited<SecretDetails>(std::move(*page), event);
     });
 }
 

@@ -102,7 +102,7 @@ SubmittedValue typedValueFrom(ObjectReader &outer, const QString &name, const Js
     if (!typed.type)
         reader.fault(reader.pointerTo(u"type"),
                      u"must be "_s + core::alternatives(api::allNames<api::ValueType>()));
-    typed.copiedWrapId = reader.uuid(u"copy_of");
+    typed.originalId = reader.uuid(u"copy_of");
     if (const core::Result<void> read = reader.finish(); !read)
         api::passOn(outer, read);
     return typed;

@@ -83,8 +83,9 @@ struct PatchValue
     std::optional<api::ValueAsk> ask = {};
     /// The type to write `value` with. By default, the key keeps its type where possible.
     std::optional<api::ValueType> type = {};
-    /// For an unencrypted type: the wrap in which the requester revealed the original.
-    std::optional<QUuid> copiedWrapId = {};
+    /// For an unencrypted type: the wrap in which the requester revealed the original, or the
+    /// secret that shows it as a plain value.
+    std::optional<QUuid> originalId = {};
 };
 
 /// An access request before it's submitted, without values. Only the fields that a requester can

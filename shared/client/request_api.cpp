@@ -77,8 +77,8 @@ void writeTyped(JsonWriter &json, const PatchValue &value)
 {
     json.beginObject().key(u"value").utf8(viewOf(value.value));
     json.field(u"type", api::toName(value.type.value()));
-    if (value.copiedWrapId)
-        json.field(u"copy_of", core::toText(*value.copiedWrapId));
+    if (value.originalId)
+        json.field(u"copy_of", core::toText(*value.originalId));
     json.endObject();
 }
 

@@ -97,7 +97,7 @@ client::PatchValue copiedValue(const Copy &copy, client::RevealedValue revealed)
     return {.keyName = copy.renamed(QStringList{revealed.keyName}).first(),
             .value = std::move(revealed.value),
             .type = revealed.type.value_or(ValueType::String),
-            .copiedWrapId = revealed.wrapId};
+            .originalId = revealed.wrapId};
 }
 
 void omitNeedlessType(const Copy &copy, client::PatchValue &value)

@@ -309,7 +309,7 @@ int submitWholeValues(Session &session, const Invocation &given, RequestTargets 
                                               .generate = values[at].generate,
                                               .ask = values[at].ask,
                                               .type = values[at].type,
-                                              .copiedWrapId = values[at].copiedWrapId});
+                                              .originalId = values[at].originalId});
         return set;
     };
     std::vector<client::PatchValue> named;

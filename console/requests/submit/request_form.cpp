@@ -53,10 +53,10 @@ client::SetMemberDraft setMemberOf(const client::RequestDraft &draft, const Requ
     client::SetMemberDraft member{.draft = draft, .keys = content.keys};
     if (!content.values)
         return member;
-    for (const auto &[keyName, value, generate, isKept, isRemoved, ask, type, copiedWrapId] :
+    for (const auto &[keyName, value, generate, isKept, isRemoved, ask, type, originalId] :
          *content.values)
         member.values.push_back(
-            {keyName, value.clone(), generate, isKept, isRemoved, ask, type, copiedWrapId});
+            {keyName, value.clone(), generate, isKept, isRemoved, ask, type, originalId});
     return member;
 }
 

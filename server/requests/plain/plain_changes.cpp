@@ -64,6 +64,27 @@ void PlainChanges::addCopies(Transaction &tx, const Submission &submission,
     }
 }
 
+bool PlainChanges::copiesCurrentValues(Transaction &tx, const domain::Caller &caller,
+                                       const Submission &submission) const
+{
+    if (!m_settings || submission.values.empty() || !submission.values.front().originalId)
+        return false;
+    const QUuid sourceId = submission.values.front().originalId.value();
+    const domain::CurrentValues source = m_settings->load(tx, {sourceId}).value(sourceId);
+    const auto isCopy = [&](const SubmittedValue &value) {
+        const bool isPlaceholder = submission.hasPlaceholders && value.value.isEmpty();
+        return value.originalId == sourceId && value.type &&
+               std::ranges::any_of(source.values, [&](const auto &entry) {
+                   const std::optional<api::PlainValue> &plain = entry.second;
+                   return plain && plain->type == *value.type &&
+                          (isPlaceholder || plain->text.toStdString() == value.value.view());
+               });
+    };
+    // Check the permission first, so that nobody can test guesses against values they can't see.
+    return !source.values.empty() && domain::maySeeCurrentValues(caller, source.place) &&
+           std::ranges::all_of(submission.values, isCopy);
+}
+
 void PlainChanges::addWarnings(Transaction &tx, std::span<AccessRequest *const> requests) const
 {
     loadAndWarn(tx, requests);

@@ -27,6 +27,11 @@ public:
     void addCopies(storage::Transaction &tx, const Submission &submission,
                    const domain::AccessRequest &change, std::span<domain::SecretWrap> wraps) const;
 
+    /// Returns whether all new values cite the same secret as their original, and that secret
+    /// currently shows each of them to the caller, with the same type.
+    [[nodiscard]] bool copiesCurrentValues(storage::Transaction &tx, const domain::Caller &caller,
+                                           const Submission &submission) const;
+
     /// Warns about the open changes that would make a hidden value visible. The requests must have
     /// their other warnings.
     void addWarnings(storage::Transaction &tx,

@@ -138,6 +138,7 @@ void addPlainKeys(const QStringList &listed, const api::RequestDraft &draft,
         if (checks::isListedKey(listed, key, secretRef, isOneValue))
             preview.plainKeys.append(key);
     }
+    preview.hasPlainKeys = !listed.isEmpty();
     preview.plainText = domain::plainKeysText(preview.plainKeys);
 }
 

@@ -72,18 +72,19 @@ Result<void> checkIsCopy(storage::Transaction &tx, const QUuid &requesterId,
     std::optional<QUuid> readId;
     for (const SubmittedValue &value : submission.values) {
         const auto original =
-            value.copiedWrapId ? storage::wraps::find(tx, *value.copiedWrapId) : std::nullopt;
+            value.originalId ? storage::wraps::find(tx, *value.originalId) : std::nullopt;
         // Numbers and the like aren't marked as unencrypted, so they must come from the same read
         // as the strings that are.
         if (!original || original->consumedByUser != requesterId || original->type != value.type ||
             (original->byteLength != std::ssize(value.value.view()) &&
              !(submission.hasPlaceholders && value.value.isEmpty())) ||
             original->requestId != readId.value_or(original->requestId))
-            return failure(ErrorCode::InvalidValue,
-                           u"An unencrypted parameter can only be created as a copy of another "
-                           u"one. Reveal that parameter, and set each value's “copy_of” to the ID "
-                           u"of its original."_s,
-                           value.pointer);
+            return failure(
+                ErrorCode::InvalidValue,
+                u"An unencrypted parameter can only be created as a copy of another "
+                u"one. Reveal that parameter, and set each value's “copy_of” to the ID "
+                u"of its original. If the original is a plain setting, check that it hasn't changed."_s,
+                value.pointer);
         readId = original->requestId;
     }
     return {};

@@ -228,6 +228,34 @@ private Q_SLOTS:
                  1);
     }
 
+    void unencryptedParameterCanCopyAVisiblePlainValue()
+    {
+        ParameterSite site;
+        site.sql(R"(UPDATE workflow_definitions SET plain_keys = '["A"]')");
+        site.sql(R"(INSERT INTO roles (name, permissions) VALUES ('blind', '["secret.request"]'))");
+        site.addUser(u"blind"_s, {u"blind"_s});
+        QJsonObject written = test::secretWith(2, {u"A"_s});
+        written.insert(u"plain_values"_s,
+                       QJsonArray{QJsonObject{
+                           {u"key_name"_s, u"A"_s}, {u"text"_s, u"v"_s}, {u"type"_s, plain}}});
+        const QString change = site.change(site.agent, changeOf(parameters, {{u"A"_s, u"v"_s}}),
+                                           test::secretWith(1, {u"A"_s}), written);
+        const QString source = site.request(change).value(u"secret_id").toString();
+        const auto isRefused = [&](const QJsonObject &values, const QString &who = u"developer"_s) {
+            const test::Reply reply = site.trySubmit(changeOf(parameters, values), who);
+            return reply.status / 100 == 4 && reply.body.contains("only be created as a copy");
+        };
+        const QJsonObject copied = typed(u"v"_s, plain, source);
+        QVERIFY(isRefused({{u"B"_s, typed(u"w"_s, plain, source)}}));
+        QVERIFY(isRefused({{u"B"_s, typed(u"v"_s, list, source)}}));
+        QVERIFY(isRefused({{u"B"_s, copied}, {u"C"_s, u"v"_s}}));
+        QVERIFY(isRefused({{u"B"_s, copied}}, u"blind"_s));
+        QCOMPARE(site.trySubmit(changeOf(parameters, {{u"B"_s, copied}})).status, 201);
+
+        site.sql("UPDATE workflow_definitions SET plain_keys = '[]'");
+        QVERIFY(isRefused({{u"C"_s, copied}}));
+    }
+
     void correctionCannotAddValuesToAnUnencryptedCopy()
     {
         ParameterSite site;
