@@ -113,6 +113,22 @@ bool meansRequest(Session &session, const QString &text)
     return true;
 }
 
+/// Ends the command if `text` is the ID of a teammate's change, as the secret's history prints it.
+void stopAtTeamChange(Session &session, const QString &text)
+{
+    // A shorter text is more likely to be the name of a secret.
+    constexpr qsizetype printedIdLength = 8;
+    if (text.size() < printedIdLength || !core::uuidsBeginningWith(text))
+        return;
+    // Ignore errors, because the text may still refer to a secret.
+    const auto changes = session.tryCall(session.requests().changesById, text);
+    if (changes && changes->items.size() == 1)
+        stop(terminalSafe(u"You can't open this request, but it's in the secret's history. To see "
+                          u"it, run: sbctl secret history "_s +
+                          changes->items.front().shownName()),
+             exit_codes::notFound);
+}
+
 Command showCommand(const Command &ofSecret, const Command &ofRequest)
 {
     return {.words = {u"show"_s},
@@ -125,6 +141,8 @@ Command showCommand(const Command &ofSecret, const Command &ofRequest)
                 Invocation named;
                 const bool isRequest =
                     meansRequest(session, text) || visibleMemberOfSet(session, text);
+                if (!isRequest)
+                    stopAtTeamChange(session, text);
                 named.positionals.insert(isRequest ? u"request"_s : u"secret"_s, text);
                 return (isRequest ? ofRequest : ofSecret).run(session, named);
             }};

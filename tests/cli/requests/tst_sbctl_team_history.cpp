@@ -50,7 +50,8 @@ private Q_SLOTS:
         VERIFY_MATCH(
             history->lines().join(u'\n'),
             u"Request %1, in a set of 2. No approval was required.\n +Reason: OPS-20\n"_s.arg(id));
-        VERIFY_MATCH(m_site->run(u"show "_s + id), u"^5 "_s);
+        VERIFY_MATCH(m_site->run(u"show "_s + id),
+                     u"^5 .*run: sbctl secret history /shop/copy/B\n"_s);
 
         VERIFY_MATCH(undo(u"/shop/copy/B"_s), u"^0 "_s);
         QCOMPARE(stored(u"/shop/copy/A"_s) + stored(u"/shop/copy/B"_s), "oldold"_ba);
