@@ -381,7 +381,7 @@ std::vector<Command> secretCommands()
          .positionals = {secretWord},
          .help = u"Show a secret with its keys, requests and history\n\nAn agent looks up the key "
                  u"names no more than once a minute, which may involve reading the secret from the "
-                 u"store. Values are not shown."_s,
+                 u"store. Only the values of plain keys are shown."_s,
          .examples = {u"sbctl secret show shop/db"_s},
          .run =
              [](Session &session, const Invocation &given) {

@@ -114,14 +114,22 @@ QJsonObject secretForPeople(QJsonObject fields, const api::SecretDetails &secret
 void printSecretKeys(const api::SecretDetails &secret)
 {
     const core::Timestamp now = core::SystemClock().now();
+    // A locked secret has no plain values, whatever the server claims.
+    const bool hasValues =
+        std::ranges::any_of(secret.keys,
+                            [](const auto &key) { return !key.valueText.isEmpty(); }) &&
+        lockTextOf(secret).isEmpty();
     std::vector<QStringList> rows;
     rows.reserve(secret.keys.size());
-    for (const api::SecretKey &key : secret.keys)
+    for (const api::SecretKey &key : secret.keys) {
         rows.push_back({key.name, key.lastSetAt ? u"last set by a request: "_s +
                                                       relativeTime(*key.lastSetAt, now)
                                                 : QString()});
+        if (hasValues)
+            rows.back().insert(1, key.valueText.isEmpty() ? u"hidden"_s : key.valueText);
+    }
     print(u"\nKeys"_s);
-    printIndented(alignedLines(rows) << terminalSafe(api::withLocalTimes(secret.keysText)));
+    printIndented(alignedValueLines(rows) << terminalSafe(api::withLocalTimes(secret.keysText)));
     print(QString());
 }
 
@@ -202,7 +210,9 @@ int showSecret(Session &session, const QString &id)
     QJsonValue details =
         session.orStop(session.tryPost(contract::pathOf(routes::secretRefresh, {id}))).value;
     KeyPauses pauses{QDeadlineTimer(maxWaitForKeys)};
-    while (details[u"is_refreshing"].toBool() && pauses.pause())
+    // The response to the refresh never has plain values.
+    for (bool lacksValues = details[u"has_plain_keys"].toBool();
+         (details[u"is_refreshing"].toBool() && pauses.pause()) || lacksValues; lacksValues = false)
         details = session.get(contract::pathOf(routes::secretDetails, {id})).value;
     const auto secret = parsed<api::SecretDetails>(details.toObject());
     const QString ownId = core::toText(secret.id);

@@ -35,11 +35,12 @@ client::ApiResult<api::DecisionPreview> tryPreview(const Session &session, const
     return preview;
 }
 
-/// True while an agent is being asked for keys that it has never reported.
+/// True while an agent is being asked for plain values, or for keys that it has never reported.
 bool hasUnreportedKeys(const api::DecisionPreview &preview)
 {
     return preview.isRefreshing && std::ranges::any_of(preview.items, [](const auto &item) {
-               return !item.request.keyChanges.value_or(api::KeyChanges()).knownAt;
+               return !item.request.keyChanges.value_or(api::KeyChanges()).knownAt ||
+                      showsValues(item.request);
            });
 }
 

@@ -1,6 +1,7 @@
 #include "cli/requests/decide/decision_prompt.h"
 
 #include "cli/requests/decide/decision_view.h"
+#include "cli/requests/view/key_view.h"
 #include "cli/requests/view/request_view.h"
 #include "cli/terminal/terminal_text.h"
 #include "cli/terminal/text_width.h"
@@ -99,7 +100,13 @@ private:
         return m_request.deletesSecret && m_decision.action == DecisionAction::Approve;
     }
 
+    [[nodiscard]] bool approvesValues() const
+    {
+        return m_decision.isApproval() && showsValues(m_request);
+    }
+
     [[nodiscard]] Concern levelOfDecision() const;
+    [[nodiscard]] QString singleQuestion() const;
     [[nodiscard]] QString listQuestion(std::size_t count) const;
     [[nodiscard]] Confirmation confirmationOf(const QString &question) const;
     void show(const QStringList &rows);
@@ -124,13 +131,25 @@ Concern DecisionPrompt::levelOfDecision() const
     const Concern level = highestLevelOf(m_preview.concerns);
     if (level == Concern::LikelyMistake)
         return level;
-    if (isUpdated() || m_decision.isList() || (approvesDelete() && !m_given.has(deleteFlag)))
+    if (isUpdated() || m_decision.isList() || approvesValues() ||
+        (approvesDelete() && !m_given.has(deleteFlag)))
         return Concern::Routine;
     // --delete and the signing of an order also confirm routine warnings.
     const bool isConfirmed = approvesDelete() || (m_request.isSigned() && m_decision.isApproval());
     const bool hasOnlyWarnings = std::ranges::all_of(
         m_preview.concerns, [](const auto &concern) { return concern.kind == "warning"_L1; });
     return isConfirmed && hasOnlyWarnings ? Concern::None : level;
+}
+
+QString DecisionPrompt::singleQuestion() const
+{
+    if (approvesDelete())
+        return u"Approve this deletion?"_s;
+    if (!m_decision.isApproval())
+        return u"Complete the review?"_s;
+    return approvesValues() && highestLevelOf(m_preview.concerns) == Concern::None
+               ? u"Approve it?"_s
+               : u"Approve it anyway?"_s;
 }
 
 QString DecisionPrompt::listQuestion(std::size_t count) const
@@ -225,19 +244,19 @@ void DecisionPrompt::confirmOne()
     const QString title = requestTitle(m_request);
     if (approvesDelete())
         showText(m_preview.sentence);
-    else if (!concerns.empty() && (!terminalWidth() || title != shortTitle(m_request)))
+    else if ((!concerns.empty() || approvesValues()) &&
+             (!terminalWidth() || title != shortTitle(m_request)))
         show(markedRows(u"Request "_s + title, m_width));
+    for (const QString &line : approvesValues() ? keyAndSummaryLines(m_request) : QStringList())
+        show(markedRows(u"  "_s + line, m_width));
     show(concernRows(concerns, m_width));
     if (isUpdated())
         showText(m_preview.effectText);
     if (approvesDelete() && !m_asks && !m_given.has(deleteFlag))
         stop(
             u"No vote was cast. To approve a deletion without a prompt, add %1."_s.arg(deleteFlag));
-    const QString question = approvesDelete()          ? u"Approve this deletion?"_s
-                             : m_decision.isApproval() ? u"Approve it anyway?"_s
-                                                       : u"Complete the review?"_s;
     prepareQuestion(concerns);
-    confirm(m_given, confirmationOf(shortTitle(m_request) + u". "_s + question));
+    confirm(m_given, confirmationOf(shortTitle(m_request) + u". "_s + singleQuestion()));
 }
 
 Requests DecisionPrompt::confirmList()

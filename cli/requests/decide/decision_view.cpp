@@ -79,8 +79,8 @@ QString tagsOf(const AccessRequest &request, const Concerns &concerns)
     return tags.join(QString());
 }
 
-/// Returns one line per request. Similar requests also get their ID and action, which members of a
-/// set share.
+/// Returns one line per request, and its plain values. Similar requests also get their ID and
+/// action, which members of a set share.
 QStringList itemLines(const std::vector<AccessRequest> &requests, const Concerns &concerns)
 {
     QStringList lines = memberLines(requests);
@@ -92,7 +92,7 @@ QStringList itemLines(const std::vector<AccessRequest> &requests, const Concerns
         rows.push_back(
             {shortIdOf(request.id), request.summary.value_or(api::RequestSummary()).action, line});
     }
-    return requests.front().set ? lines : alignedLines(rows);
+    return withKeyLines(requests.front().set ? lines : alignedLines(rows), requests);
 }
 
 } // namespace

@@ -1,6 +1,7 @@
 #include "cli/requests/view/key_view.h"
 
 #include "cli/core/own_permissions.h"
+#include "cli/locks/own_orders.h"
 #include "cli/terminal/table.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/provider_types.h"
@@ -35,6 +36,17 @@ QStringList alignedLines(const std::vector<QStringList> &rows)
             line.chop(1);
     }
     return lines;
+}
+
+QStringList alignedValueLines(std::vector<QStringList> rows)
+{
+    constexpr qsizetype maxAlignedLength = 40;
+    if (std::ranges::any_of(rows,
+                            [](const auto &row) { return row[1].size() > maxAlignedLength; })) {
+        for (QStringList &row : rows)
+            row = {row.first(), row.sliced(1).join(u"  "_s).trimmed()};
+    }
+    return alignedLines(rows);
 }
 
 void printIndented(const QStringList &lines)
@@ -72,26 +84,48 @@ bool isPlainValue(const api::AccessRequest &request)
             (request.targetKeys.isEmpty() && !request.isPatch()));
 }
 
-QStringList keyChangeLines(const api::AccessRequest &request)
+bool showsValues(const api::AccessRequest &request)
 {
+    const auto hasValue = [](const api::KeyChange &key) { return !key.valueText.isEmpty(); };
+    return request.keyChanges && std::ranges::any_of(request.keyChanges->keys, hasValue) &&
+           !request.isSigned() && !keptOrderOf(request.id) &&
+           !lock::mayBeLocked(ownLocks(), request);
+}
+
+QStringList keyAndSummaryLines(const api::AccessRequest &request)
+{
+    const bool hasValues = showsValues(request);
     const api::KeyChanges changes = request.keyChanges.value_or(api::KeyChanges());
     std::vector<QStringList> rows;
     for (const api::KeyChange &key : changes.keys) {
         QStringList remarks = findingsOfKey(request, key.keyName) << key.note;
+        const QString value = hasValues ? key.valueText : QString();
+        QString state = value.isEmpty() ? keyStateText(request, key) : value;
+        if (!terminalWidth()) {
+            state = key.state.text();
+            remarks.prepend(value);
+        }
         remarks.removeAll(QString());
-        rows.push_back({key.keyName,
-                        terminalWidth() ? keyStateText(request, key) : key.state.text(),
-                        remarks.join(u"; "_s)});
+        // The summary names the unchanged keys.
+        if (!hasValues || !key.isUnchanged || !remarks.isEmpty())
+            rows.push_back({key.keyName, state, remarks.join(u"; "_s)});
     }
     // The values are checked even if nothing is known about the secret's keys.
     for (const QString &key : changes.keys.empty() ? request.targetKeys : QStringList()) {
         if (const QStringList findings = findingsOfKey(request, key); !findings.isEmpty())
             rows.push_back({key, findings.join(u"; "_s)});
     }
-    QStringList lines = alignedLines(rows);
-    lines << terminalSafe(api::withLocalTimes(changes.summaryText))
-          << terminalSafe(request.valueChecks ? request.valueChecks->summaryText : QString());
-    lines.removeAll(QString());
+    QStringList lines = alignedValueLines(std::move(rows));
+    if (!changes.summaryText.isEmpty())
+        lines.append(terminalSafe(api::withLocalTimes(changes.summaryText)));
+    return lines;
+}
+
+QStringList keyChangeLines(const api::AccessRequest &request)
+{
+    QStringList lines = keyAndSummaryLines(request);
+    if (request.valueChecks && !request.valueChecks->summaryText.isEmpty())
+        lines.append(terminalSafe(request.valueChecks->summaryText));
     return lines;
 }
 

@@ -41,6 +41,9 @@ private:
 /// Returns terminal-safe lines with aligned columns. Nothing is truncated, because every character
 /// of a key matters.
 [[nodiscard]] QStringList alignedLines(const std::vector<QStringList> &rows);
+/// Like alignedLines(), for rows whose second cell may be a plain value. If one is long, the cells
+/// after it aren't aligned, because that would push them off the screen.
+[[nodiscard]] QStringList alignedValueLines(std::vector<QStringList> rows);
 /// Prints terminal-safe lines indented below a heading, so that no key can be mistaken for another
 /// line of output.
 void printIndented(const QStringList &lines);
@@ -54,8 +57,14 @@ void printIndented(const QStringList &lines);
 /// to be mentioned.
 [[nodiscard]] bool isPlainValue(const api::AccessRequest &request);
 
-/// Returns a terminal-safe line for each key, one for the other keys, and one for the value checks.
-/// The state `present` only appears in piped output.
+/// Returns whether the request has plain values to show. A locked secret never does, whatever the
+/// server claims, because made-up values could talk someone into signing an order.
+[[nodiscard]] bool showsValues(const api::AccessRequest &request);
+
+/// Returns a terminal-safe line for each key, and one that sums up the other keys. At a terminal,
+/// plain values replace the state. Piped output has every key and its state, even `present`.
+[[nodiscard]] QStringList keyAndSummaryLines(const api::AccessRequest &request);
+/// Like keyAndSummaryLines(), with another line for the value checks.
 [[nodiscard]] QStringList keyChangeLines(const api::AccessRequest &request);
 
 /// Returns a terminal-safe warning for each key that probably isn't the one that the requester

@@ -112,10 +112,7 @@ bool isOpen(const AccessRequest &request)
 /// Returns `start`, followed by the server's description of the request's progress.
 QString withProgress(const QString &start, const AccessRequest &request)
 {
-    // If the change created its secret, the note only repeats the earlier warning, so don't flag it
-    // as needing attention.
-    const bool hasCreated = request.versionBefore.isEmpty() && !request.versionAfter.isEmpty();
-    const bool isToCheck = request.status == RequestStatus::Executed && !hasCreated;
+    const bool isToCheck = request.status == RequestStatus::Executed && !hasCreatedSecret(request);
     QStringList parts{start, api::withLocalTimes(request.progressText),
                       isToCheck ? QString() : request.note, request.whatToCheck};
     parts.removeAll(QString());
@@ -406,6 +403,11 @@ std::vector<Column> requestListColumns()
 QStringList keyLinesOf(const AccessRequest &request)
 {
     return api::createsDatabaseUser(request) ? QStringList() : keyChangeLines(request);
+}
+
+bool hasCreatedSecret(const AccessRequest &request)
+{
+    return request.versionBefore.isEmpty() && !request.versionAfter.isEmpty();
 }
 
 QString statusText(const AccessRequest &request)

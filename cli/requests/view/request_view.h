@@ -27,6 +27,9 @@ namespace sb::cli {
 /// Like requestTitle(), but truncated for use in a prompt. No text from the requester can make it
 /// longer than two lines.
 [[nodiscard]] QString shortTitle(const api::AccessRequest &request);
+/// Returns whether the change created its secret. Its note then only repeats the earlier warning,
+/// so it doesn't need attention.
+[[nodiscard]] bool hasCreatedSecret(const api::AccessRequest &request);
 /// Returns the state in the server's wording, such as `Pending. 1 more approval is needed.`
 [[nodiscard]] QString stateText(const api::AccessRequest &request);
 

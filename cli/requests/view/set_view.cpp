@@ -39,7 +39,7 @@ QString memberKeyText(const AccessRequest &member, const QString &key)
     const api::KeyChanges changes = member.keyChanges.value_or(api::KeyChanges());
     if (const auto found = std::ranges::find(changes.keys, key, &api::KeyChange::keyName);
         found != changes.keys.end()) {
-        state = keyStateText(member, *found);
+        state = showsValues(member) ? found->valueText : keyStateText(member, *found);
         if (found->isSuspicious && !found->note.isEmpty())
             remarks.append(found->note);
     }
@@ -49,12 +49,18 @@ QString memberKeyText(const AccessRequest &member, const QString &key)
     return parts.join(u' ');
 }
 
+/// Values can contain commas, so several keys with values can't share their member's line.
+bool hasOwnKeyLines(const AccessRequest &member)
+{
+    return !isPlainValue(member) && showsValues(member);
+}
+
 QString memberChangeText(const AccessRequest &member)
 {
     QStringList keys;
-    for (const QString &key : member.targetKeys)
+    for (const QString &key : hasOwnKeyLines(member) ? QStringList() : member.targetKeys)
         keys.append(memberKeyText(member, key));
-    if (!isPlainValue(member) && (keys.isEmpty() || api::isOfWholeSecret(member)))
+    if (!isPlainValue(member) && (member.targetKeys.isEmpty() || api::isOfWholeSecret(member)))
         keys.prepend(u"whole secret"_s);
     return keys.join(u", "_s);
 }
@@ -91,15 +97,21 @@ QStringList rejectionLines(const VisibleSet &set)
     return notes.lines();
 }
 
+QString labelOfMemberText(const AccessRequest &member)
+{
+    if (member.status != api::RequestStatus::Executed)
+        return member.outcome.isEmpty() ? u"Failed"_s : u"Outcome unknown"_s;
+    return hasCreatedSecret(member) && member.rolloutFailure.isEmpty() ? u"Note"_s
+                                                                       : u"Needs attention"_s;
+}
+
 /// Returns a line for each different text of the members that have this label.
 QStringList failureLines(const VisibleSet &set, const QString &label)
 {
     SecretNotes notes(set.members.size());
     for (const AccessRequest &member : set.members) {
-        const QString own = member.status == api::RequestStatus::Executed ? u"Needs attention"_s
-                            : member.outcome.isEmpty()                    ? u"Failed"_s
-                                                                          : u"Outcome unknown"_s;
-        if (const QString text = memberFailureText(member); own == label && !text.isEmpty())
+        if (const QString text = memberFailureText(member);
+            labelOfMemberText(member) == label && !text.isEmpty())
             notes.add(u"%1 (%2)"_s.arg(member.shownName(), shortIdOf(member.id)),
                       QStringList{terminalSafe(text)});
     }
@@ -162,6 +174,19 @@ QStringList memberLines(const std::vector<AccessRequest> &members)
     return alignedLines(rows);
 }
 
+QStringList withKeyLines(const QStringList &lines, const std::vector<AccessRequest> &members)
+{
+    QStringList all;
+    for (qsizetype at = 0; const AccessRequest &member : members) {
+        all.append(lines.at(at++));
+        if (!hasOwnKeyLines(member))
+            continue;
+        for (const QString &line : keyAndSummaryLines(member))
+            all.append(u"  "_s + line);
+    }
+    return all;
+}
+
 QStringList idAndNameLines(const std::vector<AccessRequest> &members)
 {
     QStringList lines;
@@ -172,8 +197,9 @@ QStringList idAndNameLines(const std::vector<AccessRequest> &members)
 
 QStringList memberFailureLines(const VisibleSet &set)
 {
-    return rejectionLines(set) + failureLines(set, u"Needs attention"_s) +
-           failureLines(set, u"Outcome unknown"_s) + failureLines(set, u"Failed"_s);
+    return rejectionLines(set) + failureLines(set, u"Note"_s) +
+           failureLines(set, u"Needs attention"_s) + failureLines(set, u"Outcome unknown"_s) +
+           failureLines(set, u"Failed"_s);
 }
 
 QString openUndoText(const QUuid &undoId)
@@ -193,7 +219,7 @@ void printSet(const VisibleSet &set)
                         tags.join(u' ').trimmed()});
     }
     QStringList lines{u"Set "_s + setTitle(set)};
-    for (const QString &line : alignedLines(rows))
+    for (const QString &line : withKeyLines(alignedLines(rows), set.members))
         lines.append(u"  "_s + line);
     if (const auto hidden = set.state.counts.total() - std::ssize(set.members); hidden > 0)
         lines << u"  and %1 more that you can't see"_s.arg(hidden);

@@ -35,10 +35,15 @@ struct VisibleSet
 /// Returns one aligned line per member, with its secret, what happens to its keys, and the results
 /// of the value checks.
 [[nodiscard]] QStringList memberLines(const std::vector<api::AccessRequest> &members);
+/// Takes one line per member, and adds indented keys below the members that have plain values.
+/// memberLines() only includes the value of a secret that has no keys.
+[[nodiscard]] QStringList withKeyLines(const QStringList &lines,
+                                       const std::vector<api::AccessRequest> &members);
 /// Returns one indented line per member, with its ID and its secret.
 [[nodiscard]] QStringList idAndNameLines(const std::vector<api::AccessRequest> &members);
-/// Describes the members that were rejected, need attention, have an unknown outcome or failed, in
-/// that order, so that the worst one ends up next to the prompt. Each text appears once.
+/// Describes the members that were rejected, have a note, need attention, have an unknown outcome
+/// or failed, in that order, so that the worst one ends up next to the prompt. Each text appears
+/// once.
 [[nodiscard]] QStringList memberFailureLines(const VisibleSet &set);
 
 [[nodiscard]] QString openUndoText(const QUuid &undoId);

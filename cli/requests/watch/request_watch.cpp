@@ -37,7 +37,8 @@ int showEnd(Session &session, const api::AccessRequest &request)
     if (const QString why = request.failureReason + request.rejectReason; !why.isEmpty())
         printError(terminalSafe(why));
     if (isDone && !request.note.isEmpty())
-        printError(u"Needs attention: "_s + terminalSafe(request.note));
+        printError((hasCreatedSecret(request) ? u"Note: "_s : u"Needs attention: "_s) +
+                   terminalSafe(request.note));
     return isDone ? showExecution(session, request) : exit_codes::refused;
 }
 

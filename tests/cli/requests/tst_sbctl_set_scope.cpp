@@ -275,7 +275,7 @@ places:
         VERIFY_MATCH(shownTo("approver", u"approve --set --yes "_s + ids[0]),
                      u"checked for common mistakes only"_s);
         VERIFY_MATCH(shownTo("developer", u"request watch "_s + ids[0]),
-                     u"(?s)Needs attention: /shop/prod/NEW .*KMS"_s);
+                     u"(?s)Note: /shop/prod/NEW .*KMS"_s);
     }
 
     void undoReportsResultOrHowToRetry()

@@ -265,8 +265,9 @@ private Q_SLOTS:
                  qPrintable(calls.join(u'\n')));
         // The agent says the same about every parameter that it creates.
         const QString result = m_site->run(u"request watch "_s + newestSet());
-        VERIFY_MATCH(result, u"(?s)^0 .*Needs attention: every secret"_s);
-        QCOMPARE(result.count(u"Needs attention"_s), 1);
+        VERIFY_MATCH(result, u"(?s)^0 .*Note: every secret"_s);
+        QCOMPARE(result.count(u"Note:"_s), 1);
+        QVERIFY(!result.contains(u"Needs attention"));
     }
 
     void runOfFiftyTakesAtMostSixteenCallsAndNoKeyLookups()
@@ -370,7 +371,7 @@ private Q_SLOTS:
         // Only the agent knows the limit of the standard tier.
         VERIFY_MATCH(m_site->run(u"change /shop/dev/ --reason x --wait --yes --env-file "_s +
                                  m_site->fileWith("A=" + QByteArray(5000, 'a') + "\nC=c\nD=d\n")),
-                     uR"(Needs attention: \S+/C \(\w+\) and \S+/D .*\n.*Failed: \S+/A )"_s);
+                     uR"(Note: \S+/C \(\w+\) and \S+/D .*\n.*Failed: \S+/A )"_s);
         VERIFY_MATCH(m_site->sbctl.shownBy(u"developer"_s, u"request list --limit 1"_s),
                      uR"(\[2 of 3 written\])"_s);
     }
