@@ -22,14 +22,14 @@ QString originSuffix(const QString &sourceName)
     return u" (copy from %1)"_s.arg(sourceName);
 }
 
-QString originSuffix(const QString &sourceName, const QUuid &readId,
+QString originSuffix(const QString &sourceName, const std::optional<QUuid> &readId,
                      const std::vector<client::PatchValue> &values)
 {
     const QString usual = originSuffix(sourceName);
     const bool isAllowed = std::ranges::all_of(values, [&](const client::PatchValue &each) {
         return checks::checkReason(usual, each.value).has_value();
     });
-    return isAllowed ? usual : originSuffix(u"request "_s + shortIdOf(readId));
+    return isAllowed || !readId ? usual : originSuffix(u"request "_s + shortIdOf(*readId));
 }
 
 void previewSide(Session &session, CopySide &side, api::RequestType type, const QStringList &keys)
@@ -98,6 +98,17 @@ void stopAtOutdatedRead(const api::AccessRequest &request)
         stop(terminalSafe(*text) + u" Request a new read to copy them."_s, exit_codes::conflict);
 }
 
+void takeFoundKeys(Session &session, Copy &copy, const QStringList &keys)
+{
+    copy.foundKeys = keys;
+    // The agent has confirmed that the source exists, and whether it's a single value or has keys,
+    // so refresh its preview.
+    copy.source.target.state = api::SecretState::Present;
+    previewSide(session, copy.source, api::RequestType::Read, {});
+    checkWholeValue(copy);
+    previewSide(session, copy.destination, api::RequestType::Patch, copy.newKeys());
+}
+
 void checkBeforeReveal(Session &session, const Invocation &given, Copy &copy,
                        const AwaitedRead &read)
 {
@@ -111,14 +122,8 @@ void checkBeforeReveal(Session &session, const Invocation &given, Copy &copy,
         keys.append(wrap.keyName);
     if (keys.isEmpty())
         stop(u"The agent found no keys in the secret."_s, exit_codes::notFound);
-    copy.foundKeys = keys;
     copy.keysOfRead = request.targetKeys;
-    // The read has confirmed that the source exists, and whether it's a single value or has keys,
-    // so refresh its preview.
-    copy.source.target.state = api::SecretState::Present;
-    previewSide(session, copy.source, api::RequestType::Read, {});
-    checkWholeValue(copy);
-    previewSide(session, copy.destination, api::RequestType::Patch, copy.newKeys());
+    takeFoundKeys(session, copy, keys);
     checkDirection(given, copy, request.isProduction());
     stopAtPastTime(copy);
 }

@@ -63,8 +63,8 @@ struct Copy
     QStringList keysOfRead = {};
     /// The source keys that are actually copied. They may be unknown until the read is done.
     QStringList foundKeys = {};
-    /// The warnings about the form that the user has already seen.
-    QStringList shownFormWarnings = {};
+    /// The warnings that the user has already seen.
+    QStringList shownWarnings = {};
 
     [[nodiscard]] QStringList renamed(const QStringList &names) const
     {
@@ -93,8 +93,8 @@ struct Copy
 /// come from. The server recognizes it, and hides it from teammates.
 [[nodiscard]] QString originSuffix(const QString &sourceName);
 /// Like the above, but names the read instead if the source's name contains one of the values,
-/// because the server refuses a reason that contains one.
-[[nodiscard]] QString originSuffix(const QString &sourceName, const QUuid &readId,
+/// because the server refuses a reason that contains a hidden one. Plain values have no read.
+[[nodiscard]] QString originSuffix(const QString &sourceName, const std::optional<QUuid> &readId,
                                    const std::vector<client::PatchValue> &values);
 
 /// Fetches the preview for one side. Unlike fetchPreview(), ends the command if the server rejects
@@ -113,6 +113,9 @@ void checkWholeValue(const Copy &copy);
 
 void stopAtPastTime(const Copy &copy);
 void stopAtOutdatedRead(const api::AccessRequest &request);
+
+/// Sets the keys to copy to those that an agent has just found, and previews both sides again.
+void takeFoundKeys(Session &session, Copy &copy, const QStringList &keys);
 
 /// Checks the finished read, and checks the destination again, because the approval may have taken
 /// hours.

@@ -1,6 +1,6 @@
 // `sbctl copy`: an ordinary read whose values stay in memory, followed by an ordinary change. A
 // value can only be revealed once, so anything that could block the change is checked before the
-// reveal.
+// reveal. Plain settings skip the read.
 #include "cli/core/command_groups.h"
 #include "cli/core/near_secrets.h"
 #include "cli/locks/own_orders.h"
@@ -9,6 +9,7 @@
 #include "cli/requests/copy/copy_checks.h"
 #include "cli/requests/copy/copy_types.h"
 #include "cli/requests/copy/folder_copy.h"
+#include "cli/requests/copy/plain_copy.h"
 #include "cli/requests/read/awaited_read.h"
 #include "cli/requests/read/value_reveal.h"
 #include "cli/requests/submit/named_targets.h"
@@ -88,8 +89,8 @@ void confirmForm(Session &session, const Invocation &given, Copy &copy)
 {
     QStringList lines;
     for (const QString &warning : {checkedForm(copy), lostKeysWarning(copy)}) {
-        if (!warning.isEmpty() && !copy.shownFormWarnings.contains(warning)) {
-            copy.shownFormWarnings.append(warning);
+        if (!warning.isEmpty() && !copy.shownWarnings.contains(warning)) {
+            copy.shownWarnings.append(warning);
             lines.append(u"Warning: "_s + terminalSafe(warning));
         }
     }
@@ -180,28 +181,33 @@ Copy checkedCopyWithAdvice(Session &session, const Invocation &given)
     }
 }
 
-/// Shows the warnings about both secrets, and returns the user's reason.
-QString confirmCopy(Session &session, const Invocation &given, Copy &copy)
+/// Shows the warnings about the read that the copy is about to request.
+void confirmSource(Session &session, const Invocation &given, const Copy &copy)
 {
+    if (const QString &name = copy.source.target.name; copy.source.isNew())
+        confirmWarnings(
+            session, given,
+            QStringList{terminalSafe(
+                u"Warning: The secret %1 did not exist when an agent last checked.%2"_s.arg(
+                    core::quoted(name), nearSecretsText(session, name)))},
+            Concern::Routine);
     // Suppress the prompt for the reason here, so that it appears only once, at the end.
     Invocation withReason = given;
     withReason.options.insert(copyReason, QStringList{given.value(copyReason)});
     RequestTargets sources{copy.source.target};
-    if (!given.has(copyRequest)) {
-        if (const QString &name = sources.front().name; copy.source.isNew())
-            confirmWarnings(
-                session, given,
-                QStringList{terminalSafe(
-                    u"Warning: The secret %1 did not exist when an agent last checked.%2"_s.arg(
-                        core::quoted(name), nearSecretsText(session, name)))},
-                Concern::Routine);
-        confirmTargets(session, withReason, sources, api::RequestType::Read, copy.keys);
+    confirmTargets(session, withReason, sources, api::RequestType::Read, copy.keys);
+}
+
+/// Shows the warnings about the change, and returns the user's reason.
+QString confirmCopy(Session &session, const Invocation &given, Copy &copy)
+{
+    if (!given.has(copyRequest))
         confirmForm(session, given, copy);
-    }
+    confirmExposedValues(session, given, {copy}, copy.shownWarnings);
     RequestTargets destinations{copy.destination.target};
     confirmTargets(session, given, destinations, api::RequestType::Patch, copy.newKeys());
     copy.destination.target = destinations.front();
-    copy.shownFormWarnings.append(jsonWarningOf(copy));
+    copy.shownWarnings.append(jsonWarningOf(copy));
     const QString reason = destinations.front().draft.justification.trimmed();
     if (reason.isEmpty() && copy.needsReason())
         stop(u"Specify a reason for the approvers with --reason."_s);
@@ -226,19 +232,20 @@ void takeRead(const Invocation &given, const Copy &copy, AwaitedRead &read)
 void askBeforeReveal(Session &session, const Invocation &given, Copy &copy, const AwaitedRead &read)
 {
     confirmForm(session, given, copy);
+    confirmExposedValues(session, given, {copy}, copy.shownWarnings);
     confirmNewMistakes(session, given, copy.destination);
-    copy.shownFormWarnings += copy.destination.target.shownMistakes;
+    copy.shownWarnings += copy.destination.target.shownMistakes;
     // Check again, because the keys may not have been known before the read.
     if (const QString json = jsonWarningOf(copy);
-        !json.isEmpty() && !copy.shownFormWarnings.contains(json))
+        !json.isEmpty() && !copy.shownWarnings.contains(json))
         confirmWarnings(session, given, QStringList{json}, Concern::Routine);
     checkCopiedChange(session, askingAgainForReason(given), copy);
     // The source may have changed while a prompt was waiting.
     stopAtOutdatedRead(session.orStop(fetchRequest(session, read.requestId())));
 }
 
-int submitCopy(Session &session, const Invocation &given, const Copy &copy, const QUuid &readId,
-               std::vector<client::RevealedValue> revealed)
+int submitCopy(Session &session, const Invocation &given, const Copy &copy,
+               const std::optional<QUuid> &readId, SourceValues revealed)
 {
     std::vector<client::PatchValue> values;
     QStringList mistakes;
@@ -275,10 +282,14 @@ int copyValues(Session &session, const Invocation &given)
     if (given.has(u"--all"_s))
         stop(u"--all only applies to folders. To copy all keys of a secret, don't name any."_s);
     Copy copy = checkedCopyWithAdvice(session, given);
+    auto plainValues = fetchPlainValues(session, given, copy);
+    if (!plainValues && !given.has(copyRequest))
+        confirmSource(session, given, copy);
+    const QString reason = confirmCopy(session, given, copy);
+    if (plainValues)
+        return submitCopy(session, given, copy, std::nullopt, std::move(*plainValues));
     client::RequestDraft draft = copy.source.target.draft;
-    draft.justification =
-        u"%1 (copy to %2)"_s.arg(confirmCopy(session, given, copy), copy.destination.target.name)
-            .trimmed();
+    draft.justification = u"%1 (copy to %2)"_s.arg(reason, copy.destination.target.name).trimmed();
     AwaitedReads reads;
     AwaitedRead &read = reads.emplace_back(session, copy.keys);
     try {
@@ -344,7 +355,9 @@ std::vector<Command> copyCommands()
                  u"change to the destination. sbctl never prints or saves the values, but a copy "
                  u"still counts as a reveal. Other keys in the destination are unchanged. Values "
                  u"keep their types, and sbctl warns you if the destination can't hold one. Locked "
-                 u"secrets cannot be copied.\n\nThe source and destination can also both be "
+                 u"secrets cannot be copied.\n\nIf every key is plain in both secrets, sbctl skips "
+                 u"the read, so only the change needs approval.\n\nThe source and destination can "
+                 u"also both be "
                  u"folders, as in “sbctl change”. Each key then means one secret. The reads are "
                  u"decided together, and so are the changes."_s,
          .examples = {u"sbctl copy eu:shop/db aws:shop/database USER PASSWORD --reason \"move\""_s,

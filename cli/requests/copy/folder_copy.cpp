@@ -4,6 +4,7 @@
 #include "cli/locks/plain_question.h"
 #include "cli/requests/copy/copy_checks.h"
 #include "cli/requests/copy/copy_types.h"
+#include "cli/requests/copy/plain_copy.h"
 #include "cli/requests/read/read_submission.h"
 #include "cli/requests/read/value_reveal.h"
 #include "cli/requests/submit/set_batches.h"
@@ -85,13 +86,24 @@ public:
         }
     }
 
+    [[nodiscard]] std::vector<Copy> copies() const
+    {
+        std::vector<Copy> all;
+        all.reserve(m_sources.size());
+        for (std::size_t at = 0; at < m_sources.size(); ++at)
+            all.push_back(copyAt(at));
+        return all;
+    }
+
     /// Shows the warnings about both folders, and asks for the reason.
-    void confirm()
+    void confirm(bool needsReads)
     {
         confirmSeveralSets(m_session, m_given, m_destinations);
         Invocation withReason = m_given;
         withReason.options.insert(copyReason, QStringList{m_given.value(copyReason)});
-        confirmTargets(m_session, withReason, m_sources, api::RequestType::Read, onlyValueKey);
+        if (needsReads)
+            confirmTargets(m_session, withReason, m_sources, api::RequestType::Read, onlyValueKey);
+        confirmExposedValues(m_session, m_given, copies(), m_shownWarnings);
         confirmTargets(m_session, m_given, m_destinations, api::RequestType::Patch, onlyValueKey);
         for (std::size_t at = 0; at < m_sources.size(); ++at) {
             if (reason().isEmpty() && copyAt(at).needsReason())
@@ -107,7 +119,7 @@ public:
             [&] { checkAgain(); });
     }
 
-    using Revealed = std::vector<std::vector<client::RevealedValue>>;
+    using Revealed = std::vector<SourceValues>;
 
     [[nodiscard]] Revealed reveal() { return revealReads(m_reads); }
 
@@ -123,8 +135,10 @@ public:
                                       m_sources[at].name, values[at].value);
         }
         confirmWarnings(m_session, m_given, mistakes, Concern::LikelyMistake);
+        const auto readId =
+            m_reads.empty() ? std::nullopt : std::optional(m_reads.front().requestId());
         return submitWholeValues(m_session, askingAgainForReason(m_given), m_destinations, values,
-                                 originSuffix(m_sourceName, m_reads.front().requestId(), values));
+                                 originSuffix(m_sourceName, readId, values));
     }
 
 private:
@@ -181,6 +195,7 @@ private:
             checkDirection(m_given, copy, m_reads[at].current().isProduction());
             confirmNewMistakes(m_session, m_given, copy.destination);
         }
+        confirmExposedValues(m_session, m_given, copies(), m_shownWarnings);
         // A source may have changed while a prompt was waiting.
         for (const Batch &batch : batchesOf(m_reads.size())) {
             const api::AccessRequest &first = m_reads[batch.first].current();
@@ -197,7 +212,9 @@ private:
     QString m_sourceName;
     /// The suffix for the reason of the reads.
     QString m_toText;
-    /// These three are parallel lists, with one element per copied secret.
+    QStringList m_shownWarnings;
+    /// These three are parallel lists, with one element per copied secret. Plain settings have no
+    /// reads.
     RequestTargets m_sources;
     RequestTargets m_destinations;
     AwaitedReads m_reads;
@@ -218,7 +235,10 @@ int copyFolder(Session &session, const Invocation &given, Folder source)
     // Otherwise, copying `api/key` would overwrite an unrelated `API_KEY`.
     destination->matchesSlashesExactly = true;
     FolderCopy copy(session, given, source, *destination);
-    copy.confirm();
+    auto plainValues = fetchPlainValues(session, copy.copies(), source, *destination);
+    copy.confirm(!plainValues);
+    if (plainValues)
+        return copy.submit(std::move(*plainValues));
     copy.awaitValues(timeoutOf(given));
     auto values = copy.reveal();
     try {

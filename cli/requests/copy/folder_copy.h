@@ -1,4 +1,5 @@
-// `sbctl copy` between folders: a set of reads, followed by a set of changes.
+// `sbctl copy` between folders: a set of reads, followed by a set of changes. Plain settings skip
+// the reads.
 #pragma once
 
 #include "cli/requests/submit/folder.h"

@@ -19,6 +19,8 @@
 #include "shared/contract/routes.h"
 #include "shared/model/permission.h"
 
+#include <algorithm>
+
 #include <QJsonArray>
 
 namespace sb::cli {
@@ -126,6 +128,8 @@ private:
     [[nodiscard]] QStringList doubtsAbout(const QString &key)
     {
         const api::RequestPreview preview = previewWith({key});
+        if (m_isPatch)
+            std::ranges::for_each(plainKeyLines(preview), print);
         QStringList doubts = keyDoubts(preview.keyChanges);
         if (const auto text = api::findWarning(preview, u"replaces_whole_secret"))
             doubts.append(u"Warning: "_s + terminalSafe(*text));

@@ -153,6 +153,12 @@ QStringList likelyMistakes(const api::RequestPreview &preview, const client::Req
     return lines;
 }
 
+QStringList plainKeyLines(const api::RequestPreview &preview)
+{
+    return preview.plainText.isEmpty() ? QStringList()
+                                       : QStringList{terminalSafe(preview.plainText)};
+}
+
 QStringList exposureLines(const api::UndoPreview &preview)
 {
     return preview.exposureText.isEmpty()
@@ -288,6 +294,8 @@ void confirmTargets(Session &session, const Invocation &given, RequestTargets &t
             (checksKeys(session, given, type) ? target.shownMistakes : QStringList()) +
             outdatedImportLines(session, target, preview);
         own.removeIf([&](const QString &line) { return found.contains(line); });
+        if (enterValues)
+            remarks.add(target.name, plainKeyLines(preview));
         warnings.add(target.name, own);
         mistakes.add(target.name, found);
         if (hint.isEmpty())

@@ -49,6 +49,9 @@ using RequestTargets = std::vector<RequestTarget>;
 [[nodiscard]] QStringList likelyMistakes(const api::RequestPreview &preview,
                                          const client::RequestDraft &draft);
 
+/// Returns a terminal-safe notice that says who will see the values, if any of the keys are plain.
+[[nodiscard]] QStringList plainKeyLines(const api::RequestPreview &preview);
+
 /// Returns a terminal-safe warning if the undo would make a hidden value visible.
 [[nodiscard]] QStringList exposureLines(const api::UndoPreview &preview);
 

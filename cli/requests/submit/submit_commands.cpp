@@ -229,6 +229,7 @@ void confirmCorrectedKeys(Session &session, const Invocation &given, const Reque
                      previewDraftOf(draft, api::RequestType::Patch, keys,
                                     draft.removedKeys + given.options.value(removeKeyOption)),
                      given.has(confirmOption) ? QDeadlineTimer() : QDeadlineTimer(maxWaitForKeys));
+    std::ranges::for_each(plainKeyLines(preview), printError);
     if (const QStringList mistakes =
             likelyMistakes(preview, draft) + outdatedImportLines(session, target, preview);
         !mistakes.isEmpty())
