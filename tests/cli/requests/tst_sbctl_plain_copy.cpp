@@ -311,6 +311,16 @@ private Q_SLOTS:
         QCOMPARE(QByteArray(terminal.shown()).count("→ 7"), 2);
     }
 
+    void reasonOfSetMayOnlyContainPlainValues()
+    {
+        const QString line =
+            u"change params:/shop/quoted/ --yes --reason quoting-12345 --env-file "_s;
+        VERIFY_MATCH(m_site->run(line + m_site->fileWith("OPTION_1=1\nTOKEN=quoting-12345\n")),
+                     u"(?s)^[1-9] .*The reason contains one of the new values"_s);
+        VERIFY_MATCH(m_site->run(line + m_site->fileWith("OPTION_1=quoting-12345\nTOKEN=t\n")),
+                     u"^0 "_s);
+    }
+
     void undoThatExposesAValueStopsScripts()
     {
         put("test/undone", R"({"REGION":"was-hidden"})");
@@ -322,7 +332,7 @@ private Q_SLOTS:
         const QString id = m_site->sql(
             u"SELECT id FROM access_requests WHERE effective_ref = 'web/test/undone'"_s);
         VERIFY_MATCH(m_site->run(u"request undo --reason x "_s + id),
-                     u"^6 .*“REGION” is a plain key now"_s);
+                     u"^6 .*“REGION” is a plain key, but"_s);
         QCOMPARE(stored("test/undone").value(u"REGION").toString(), u"eu"_s);
     }
 
