@@ -64,7 +64,8 @@ std::optional<api::Comparison> compareSides(Session &session, const std::vector<
 {
     awaitEarlierChanges(session, copies);
     auto comparison = awaitComparison(session, sides);
-    if (!comparison && comparison.error().status == 400 && !comparison.error().isForeign())
+    if (!comparison && !comparison.error().isForeign() &&
+        (comparison.error().status == 400 || comparison.error().status == 404))
         return std::nullopt;
     return session.orStop(std::move(comparison));
 }
@@ -83,7 +84,7 @@ QString fullNameOf(const Folder &folder)
     return folder.name.endsWith(u'*') ? QString(name + u'*') : name;
 }
 
-/// Returns the keys that a source has. An empty name stands for keys that are unknown.
+/// Returns the keys that a source has or may have.
 QStringList sourceKeysIn(const api::Comparison &comparison, const QString &path)
 {
     QStringList keys;
@@ -154,11 +155,15 @@ std::optional<SourceValues> fetchPlainValues(Session &session, const Invocation 
     if (!comparison)
         return std::nullopt;
     if (copy.keys.isEmpty()) {
-        // The source may have gained or lost keys since its preview.
-        const QStringList keys = sourceKeysIn(*comparison, {});
-        if (keys.contains(QString()) && isKnownAsPlain)
+        const auto isUnknown = [](const auto &row) {
+            return row.left.state == ComparedState::Unknown;
+        };
+        if (isKnownAsPlain && std::ranges::any_of(comparison->rows, isUnknown))
             stopAtUnknownValue(*comparison, copy.source.target.name);
-        if (keys.contains(QString()) || keys.isEmpty())
+        // The source may have gained or lost keys since its preview. An incomplete comparison may
+        // lack some of them.
+        const QStringList keys = sourceKeysIn(*comparison, {});
+        if (!comparison->isComplete || keys.isEmpty())
             return std::nullopt;
         takeFoundKeys(session, copy, keys);
         checkDirection(given, copy, copy.source.preview.isProduction);
