@@ -65,7 +65,7 @@ std::optional<api::Comparison> compareSides(Session &session, const std::vector<
     awaitEarlierChanges(session, copies);
     auto comparison = awaitComparison(session, sides);
     if (!comparison && !comparison.error().isForeign() &&
-        (comparison.error().status == 400 || comparison.error().status == 404))
+        (comparison.error().status == 422 || comparison.error().status == 404))
         return std::nullopt;
     return session.orStop(std::move(comparison));
 }
