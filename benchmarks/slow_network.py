@@ -36,7 +36,8 @@ class SlowNetwork:
     async def _serve(self, reader: asyncio.StreamReader, client: asyncio.StreamWriter) -> None:
         self.connections += 1
         ready_at = self._loop.time() + TRIPS_TO_CONNECT * self.delay
-        exchange = None
+        # The loop only keeps weak references to tasks, and an exchange can still be closing when the next one starts.
+        exchanges: set[asyncio.Task[None]] = set()
         with contextlib.closing(client), contextlib.suppress(asyncio.IncompleteReadError, ConnectionError):
             # Keep reading during an exchange, to notice when the client gives up on a waiting call.
             while True:
@@ -45,7 +46,9 @@ class SlowNetwork:
                 body = await reader.readexactly(int(length[1]) if length else 0)
                 self.calls.append(head.partition(b" HTTP/")[0].decode())
                 exchange = asyncio.create_task(self._exchange(head, body, client, ready_at))
-        if exchange:
+                exchanges.add(exchange)
+                exchange.add_done_callback(exchanges.discard)
+        for exchange in exchanges:
             exchange.cancel()
 
     async def _exchange(self, head: bytes, body: bytes, client: asyncio.StreamWriter, ready_at: float) -> None:
