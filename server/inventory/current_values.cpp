@@ -29,7 +29,7 @@ QString withVisibleCharacters(const QString &text)
             shown += u'\\' + u"nrt"_s.sliced(at, 1);
         } else {
             for (const QChar unit : units)
-                shown += u"\\u%1"_s.arg(int{unit.unicode()}, 4, 16, u'0');
+                shown += u"\\u%1"_s.arg(int{unit.unicode()}, 4, 16, QChar(u'0'));
         }
     }
     return shown;

@@ -305,9 +305,10 @@ Result<api::ResolvedSecret> resolveSecretName(const UnitOfWork &unitOfWork,
 Result<api::ResolvedSecret> resolveSecretName(Transaction &tx, const domain::Caller &caller,
                                               const api::SecretNames &names, const QString &text)
 {
-    return api::readSecretName(text).and_then([&](const api::NameParts &parts) {
-        return TypedName(tx, caller, text.trimmed(), names).resolve(parts);
-    });
+    const auto parts = api::readSecretName(text);
+    if (!parts)
+        return failure(parts);
+    return TypedName(tx, caller, text.trimmed(), names).resolve(*parts);
 }
 
 Result<void> checkPathIsNoName(Transaction &tx, const domain::Caller &caller,
