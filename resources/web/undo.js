@@ -43,7 +43,7 @@ async function askForUndo(request, isAgain) {
     h('p', {}, ...isRestore ? [] : [h('code', {}, request.target_keys.map(visible).join(', ')), ' in '],
       h('strong', {}, secretText(request)), ' ', productionTag(request)),
     h('p', {class: 'note neutral'}, isRestore ? restoreEffect : undoEffect(isAgain ? request.undone?.version_before : request.version_before),
-      secrecyText(preview.warnings), ' This needs the same approvals as any other change to this secret.'),
+      ' This needs the same approvals as any other change to this secret.'),
     isPartial && h('p', {class: 'remark warning'}, 'Only this secret will be reverted. The others in its set keep their current values.'),
     ...undoWarnings(preview), field('Reason', justification, reasonHint), !isRestore && later.element];
   const title = corrects ? 'Correct your request' : isPartial ? 'Undo only this secret?' : `Undo this ${isRestore ? 'deletion' : 'change'}?`;
@@ -157,8 +157,7 @@ export async function undoSet(members, chosen) {
   const fields = [h('p', {}, `${counted(undoable.length, 'secret')} in `, h('strong', {}, await sharedPlace(members[0])), ' ', productionTag(members[0])),
     openUndo && h('p', {class: 'remark warning'}, 'An undo has already been requested. ',
       h('a', {href: addressOf(`requests/${openUndo}`)}, 'Show undo request')),
-    h('p', {class: 'note neutral'}, 'Undoing reverts the keys to their previous values and removes any keys that the set added.',
-      secrecyText(undoable.flatMap(({warnings}) => warnings)),
+    h('p', {class: 'note neutral'}, 'Undoing reverts the keys to their previous values and removes any keys that the set added. ', secrecyText,
       undoable.length > 1 ? ' This creates a new set, which needs the same approvals as any other change to these secrets.'
         : ' This needs the same approvals as any other change to this secret.'), ...leftOut,
     h('ul', {class: 'items'}, ...undoable.map(({member, ...preview}, at) => h('li', {},

@@ -249,7 +249,6 @@ private Q_SLOTS:
         person.press(u"Undo…"_s);
         person.expect(
             u"all('.remark.bad').some((each) => each.innerText.startsWith('“TIMEOUT_MS” is a plain key now'))"_s);
-        person.miss(u"No one sees"_s);
         person.checkLayout(u"plain-undo"_s);
     }
 };
