@@ -165,7 +165,7 @@ private Q_SLOTS:
         QVERIFY2(summaryOf(shown).endsWith(u"Already up to date: “SAME”."_s),
                  preview.body.constData());
         QVERIFY(preview.body.contains(R"("after":{"text":"5000","type":"number"})"));
-        QCOMPARE(preview.body.count("is_unchanged"), 1);
+        QCOMPARE(preview.body.count("\"is_unchanged\":true"), 1);
         QVERIFY(!preview.body.contains("hunter"));
         for (const QString &who : {developer, approver, m_broker->oncall})
             QCOMPARE(rows(id, who), expected);
@@ -194,7 +194,7 @@ private Q_SLOTS:
 
         const Reply reply = m_broker->get(u"/api/v1/requests/"_s + id, m_blind);
         QCOMPARE(rowsOf(reply.json()), (QStringList{u"PASSWORD set"_s, u"TIMEOUT set to 3000"_s}));
-        for (const char *hint : {"\"before\"", "unchanged", "up to date", "number"})
+        for (const char *hint : {"\"before\"", "unchanged\":true", "up to date", "number"})
             QVERIFY2(!reply.body.contains(hint), hint);
     }
 
