@@ -127,6 +127,7 @@ export function keyRows(first, changed) {
   const known = h('datalist', {id: newId()});
   const offers = h('div', {'class': 'key-offers', 'role': 'group', 'aria-label': 'Other keys in the secret'});
   const summary = h('p', {class: 'hint'});
+  const plainNote = h('div', {class: 'remarks plain-note', role: 'status'});
   const addButton = button('Add key', () => add({key: ''}).key.focus());
 
   /** For a single-value secret, shows only the value field. Any other key stays visible, so that the user can remove it. */
@@ -198,7 +199,7 @@ export function keyRows(first, changed) {
   }
 
   const element = h('fieldset', {}, legend, h('p', {class: 'hint for-reads'}, 'Optional. Leave empty for all keys.'), list, known,
-    offers, summary, h('div', {class: 'tools'}, addButton, button('Paste .env…', paste, {class: 'for-values'})));
+    plainNote, offers, summary, h('div', {class: 'tools'}, addButton, button('Paste .env…', paste, {class: 'for-values'})));
   (first.length > 0 ? first.slice(0, maxKeys) : [{key: ''}]).forEach(add);
 
   return {
@@ -222,6 +223,7 @@ export function keyRows(first, changed) {
       update(offers, ...unused.map((name) => button(visible(name), () => take(name).focus(), {'aria-label': `Add ${visible(name)}`})));
       const changes = new Map(preview?.key_changes.keys.map((each) => [each.key_name, each]));
       for (const row of rows) fill(row.state, ...keyState(changes.get(row.keyName())));
+      update(plainNote, preview?.plain_text && h('p', {class: 'remark accent'}, visible(preview.plain_text)));
       setText(summary, keySummary(preview?.key_changes));
     },
     take,

@@ -4,7 +4,6 @@ import {h, update} from './dom.js';
 import {messageOf} from './forms.js';
 import {warningRemarks, withLocalTimes} from './request_text.js';
 import {holds} from './session.js';
-import {visible} from './words.js';
 
 /** Preview errors that we don't show. Either the user isn't allowed to list the secret, or submitting will explain what is wrong. */
 const refusals = ['missing_permission', 'invalid_field', 'invalid_value', 'invalid_target', 'cluster_ambiguous'];
@@ -50,7 +49,6 @@ export function previewer(read, show, pause = 1000) {
     show(preview);
     update(element, fault && h('p', {class: 'hint'}, `Could not check the keys. ${fault}`),
       ...preview ? warningRemarks(preview) : [],
-      preview?.plain_text && h('p', {class: 'remark accent'}, visible(preview.plain_text)),
       preview?.approval_text && h('p', {class: `note ${preview.is_production ? 'production' : 'neutral'}`}, withLocalTimes(preview.approval_text)));
   }
 

@@ -82,8 +82,8 @@ export function earlierComments({correction, colleague_comments: shownAbove = []
 }
 
 /**
- * Shows the request's keys on one line, and then each key with plain values on its own. Similar requests mostly replace keys, so only sets show the
- * “replaced” tag.
+ * Shows the request's keys on one line, or each on its own if there are plain values. Similar requests mostly replace keys, so they only get the
+ * “replaced” tag next to plain values.
  * @param {AccessRequest} request
  * @param {boolean} withValues
  */
@@ -92,20 +92,21 @@ function shortKeys(request, withValues) {
   const isSingle = typesWithValueKey.includes(request.location.provider_type) && request.target_keys.join() === valueKey;
   const changes = new Map(request.key_changes?.keys.map((each) => [each.key_name, each]));
   const valuesOf = (/** @type {string} */ key) => withValues ? changes.get(key)?.value_text : undefined;
+  const hasValues = request.target_keys.some(valuesOf);
   const shown = request.target_keys.filter((key) => !changes.get(key)?.is_unchanged || problemsOf(request, key).length > 0);
 
   /** @param {string} key */
   function item(key) {
     const change = changes.get(key);
-    const showsState = change && (request.set || change.state !== 'replaced' || valuesOf(key));
-    return h('span', {class: valuesOf(key) ? 'key own-line' : 'key'}, ' ', !isSingle && h('code', {}, visible(key)),
+    const showsState = change && (request.set || change.state !== 'replaced' || hasValues);
+    return h('span', {class: hasValues ? 'key own-line' : 'key'}, ' ', !isSingle && h('code', {}, visible(key)),
       request.removed_keys?.includes(key) && change?.state !== 'removed' && !valuesOf(key) && h('strong', {}, ' remove'),
       ...showsState ? keyState({...change, value_text: valuesOf(key), note: change.is_suspicious ? change.note : undefined}) : [],
       ...findingMarks(request, key), h('span', {class: 'hint'}, generated.includes(key) ? ' random' : ` ${askedHint(request, key) ?? ''}`));
   }
 
-  const summary = withValues && shown.length < request.target_keys.length && h('span', {class: 'hint own-line'}, keySummary(request.key_changes));
-  return {inline: shown.filter((key) => !valuesOf(key)).map(item), below: [...shown.filter(valuesOf).map(item), summary]};
+  const summary = shown.length < request.target_keys.length && h('span', {class: 'hint own-line'}, keySummary(request.key_changes));
+  return hasValues ? {inline: [], below: [...shown.map(item), summary]} : {inline: shown.map(item), below: []};
 }
 
 /**

@@ -19,7 +19,7 @@ export async function rotate(secret) {
     [h('p', {}, 'Once approved, random values will be written to the store. They will not be updated in any database or other system.'),
     ticks.length === 0 ? h('p', {}, 'This secret has no known keys. Enter the key names in the next step.')
       : h('fieldset', {}, h('legend', {}, 'Keys'), ...ticks.map((tick) => h('label', {class: 'choice'}, tick, h('code', {}, visible(tick.value)),
-        tick.disabled && h('span', {class: 'hint'}, 'plain, so it can\'t be random'))))];
+        tick.disabled && h('span', {class: 'hint'}, 'plain key'))))];
   const isChosen = await ask({title: 'Rotate keys', submit: 'Continue', fields, action: () => {
     if (ticks.length > 0 && chosen().length === 0) throw new Slip(ticks.find((tick) => !tick.disabled) ?? ticks[0], 'Choose at least one key.');
     if (chosen().length > maxKeys) throw new Error(`Too many keys (${chosen().length}). The limit is ${maxKeys} per request.`);

@@ -81,8 +81,8 @@ function keyItem(secret, {name, last_set_at: time, value, value_text: text}) {
   const link = (/** @type {string} */ verb) => takesRequests(secret) && !isDatabaseRole(secret) && h('a', {'class': 'button quiet',
     'data-key': `${verb} ${name}`, 'aria-label': `${verb} ${visible(name)}`,
     'href': addressOf(`new?${new URLSearchParams({secret: secret.id, action: verb.toLowerCase(), key: name})}`)}, verb);
-  return h('li', {}, h('span', {}, h('code', {}, visible(name)), time && h('span', {class: 'hint', title: exact(time)}, ` set ${ago(time)}`),
-    text && h('span', {class: value ? 'current' : 'current hint'}, value ? plainValue(text) : text)), link('Change'), link('Read'));
+  return h('li', {}, h('span', {}, h('code', {}, visible(name)), time && h('span', {class: 'hint', title: exact(time)}, ` set ${ago(time)}`)),
+    link('Change'), link('Read'), text && (value ? h('p', {}, plainValue(text)) : h('p', {class: 'hint'}, text)));
 }
 
 /**

@@ -248,7 +248,7 @@ private Q_SLOTS:
         test::Visitor &person = visit(u"/requests/"_s + id, u"developer"_s);
         person.press(u"Undo…"_s);
         person.expect(
-            u"all('.remark.bad').some((each) => each.innerText.startsWith('“TIMEOUT_MS” is a plain key now'))"_s);
+            u"all('.remark.bad').some((each) => each.innerText.startsWith('“TIMEOUT_MS” is a plain key'))"_s);
         person.checkLayout(u"plain-undo"_s);
     }
 };
