@@ -153,9 +153,9 @@ private Q_SLOTS:
         // This is also what a file from an earlier release looks like.
         const QByteArray withoutList = site.exported();
         QVERIFY(!withoutList.contains("plain_keys"));
-        VERIFY_MATCH(site.apply(withList, u"--fail-if-weaker"_s), u"^[1-9] .*become plain"_s);
+        VERIFY_MATCH(site.apply(withList, u"--fail-if-weaker"_s), u"^8 .*become plain"_s);
         QCOMPARE(keys(), QString());
-        VERIFY_MATCH(site.apply(withList), u"^0 "_s);
+        VERIFY_MATCH(site.apply(withList, u"--weaken"_s), u"^0 "_s);
         QCOMPARE(keys(), u"A B C"_s);
         VERIFY_MATCH(site.apply(withoutList, u"--fail-if-weaker"_s), u"^0 "_s);
         QCOMPARE(keys(), QString());
