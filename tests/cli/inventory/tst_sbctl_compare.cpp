@@ -50,6 +50,7 @@ private Q_SLOTS:
         m_site->parameters.put(u"/web/staging/log-level"_s, "debug");
         m_site->parameters.put(u"/web/staging/TIMEOUT_MS"_s, "5000");
         m_site->parameters.put(u"/web/live/LOG_LEVEL"_s, "info");
+        m_site->parameters.put(u"/shop/prod/TOKEN"_s, "t0ken");
         m_site->azure.put(u"web-log-level"_s, "debug");
         m_site->start();
         VERIFY_MATCH(m_site->asAdmin(u"workflow update standard --plain LOG_LEVEL --plain "

@@ -59,7 +59,7 @@ private Q_SLOTS:
     void unlistedSubfolderMakesComparisonIncomplete();
     void invalidSidesAreRefused();
     void callWaitsForAgents();
-    void queriesDoNotGrowWithFolders();
+    void roundTripsDoNotGrowWithFolders();
     void oversizedComparisonsAreRefused();
 
 private:
@@ -163,7 +163,7 @@ void TestComparisonRoutes::init()
 {
     m_fixture->sql("DELETE FROM agent_locks; DELETE FROM call_rates; "
                    "UPDATE sync_jobs SET not_before = NULL; "
-                   "UPDATE agents SET last_seen_at = now()");
+                   "UPDATE agents SET status = 'active'");
     m_agent->serve(test::servedVault(u"eu"_s, u"secret"_s));
     finishAll();
 }
@@ -287,7 +287,7 @@ void TestComparisonRoutes::unreadSecretsAreUnknownWithReason_data()
 {
     QTest::addColumn<QByteArray>("statement");
     QTest::addColumn<QString>("note");
-    QTest::newRow("offline") << "UPDATE agents SET last_seen_at = now() - interval '1 day'"_ba
+    QTest::newRow("offline") << "UPDATE agents SET status = 'stale'"_ba
                              << "No agent is online";
     QTest::newRow("no key names") << "UPDATE agents SET abilities = abilities - 'inspect'"_ba
                                   << "SB_REPORT_KEY_NAMES";
@@ -376,9 +376,9 @@ void TestComparisonRoutes::callWaitsForAgents()
     QVERIFY(result(developer, {{"Prefer", "wait=30"}}).isComplete);
 }
 
-void TestComparisonRoutes::queriesDoNotGrowWithFolders()
+void TestComparisonRoutes::roundTripsDoNotGrowWithFolders()
 {
-    const auto statementsFor = [&](int size) {
+    const auto roundTripsFor = [&](int size) {
         const QString folder = u"shop/size-%1/"_s.arg(size);
         QMap<QString, Values> secrets;
         for (int number = 0; number < size; ++number) {
@@ -387,16 +387,16 @@ void TestComparisonRoutes::queriesDoNotGrowWithFolders()
             secrets.insert(folder + u"b/"_s + QString::number(number + size / 2), port);
         }
         discover(secrets);
-        const int atStart = test::statementsOf(*m_fixture);
+        const int atStart = test::roundTripsOf(*m_fixture);
         start(folder + u"a/"_s, folder + u"b/"_s);
-        const int forStart = test::statementsOf(*m_fixture) - atStart;
+        const int forStart = test::roundTripsOf(*m_fixture) - atStart;
         finishAll();
-        const int atResult = test::statementsOf(*m_fixture);
+        const int atResult = test::roundTripsOf(*m_fixture);
         const bool isComplete = result().isComplete;
-        return isComplete ? forStart + test::statementsOf(*m_fixture) - atResult : -1;
+        return isComplete ? forStart + test::roundTripsOf(*m_fixture) - atResult : -1;
     };
-    const int forFew = statementsFor(2);
-    const int forMany = statementsFor(50);
+    const int forFew = roundTripsFor(2);
+    const int forMany = roundTripsFor(50);
     // The server sometimes records a session's use at the same time.
     QVERIFY2(forMany > 0 && forMany <= forFew + 3,
              qPrintable(u"%1, then %2"_s.arg(forFew).arg(forMany)));
