@@ -125,7 +125,7 @@ const std::vector<CountedRead> &countedReads()
         {"/api/v1/secrets-summary", "", 5},
         {"/api/v1/secret-names?secret_name=aws-sm/eu:a", "", 4},
         {"/api/v1/comparisons?left=aws-sm/eu:b&right=aws-sm/eu:c&since=2026-01-01T00:00:00Z", "",
-         17},
+         16},
         {"/api/v1/audit-events", "", 5},
         {"/api/v1/audit-events/actors", "", 3},
         {"/api/v1/reports/access", "", 10},
