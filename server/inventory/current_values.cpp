@@ -14,7 +14,15 @@ using api::ComparedState;
 
 namespace {
 
-/// Escapes every character that is invisible, or looks like a space without being one.
+/// Such characters would be laid out so that the two sides of `old → new` swap places.
+bool isRightToLeft(char32_t character)
+{
+    const QChar::Direction direction = QChar::direction(character);
+    return direction == QChar::DirR || direction == QChar::DirAL || direction == QChar::DirAN;
+}
+
+/// Escapes every character that is invisible or right-to-left, or looks like a space without being
+/// one.
 QString withVisibleCharacters(const QString &text)
 {
     QString shown;
@@ -22,8 +30,8 @@ QString withVisibleCharacters(const QString &text)
         const QString units = QString::fromUcs4(&character, 1);
         // U+2800 is the blank Braille pattern.
         const bool isBlank = QChar::isSpace(character) || character == U'\u2800';
-        if (character == U' ' ||
-            (QChar::isPrint(character) && !isBlank && !core::isInvisible(character))) {
+        if (character == U' ' || (QChar::isPrint(character) && !isBlank &&
+                                  !core::isInvisible(character) && !isRightToLeft(character))) {
             shown += units;
         } else if (const qsizetype at = u"\n\r\t"_s.indexOf(units); at >= 0) {
             shown += u'\\' + u"nrt"_s.sliced(at, 1);

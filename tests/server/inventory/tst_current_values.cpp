@@ -162,6 +162,7 @@ void TestCurrentValues::valuesAreFormattedUnambiguously()
                                            {QString(), u"\"\""_s},
                                            {u"a "_s, u"\"a \""_s},
                                            {u"hidden"_s, u"\"hidden\""_s},
+                                           {u"\u05d0"_s, u"\"\\u05d0\""_s},
                                            {u"1 → 2"_s, u"\"1 → 2\""_s},
                                            {u"1 (number)"_s, u"\"1 (number)\""_s},
                                            {u"\"a\\n\""_s, u"\"\\\"a\\\\n\\\"\""_s},
