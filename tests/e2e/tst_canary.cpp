@@ -133,6 +133,7 @@ private:
     CanarySearch m_search;
     QByteArray m_errors;
     int m_refusals = 0;
+    int m_requests = 0;
 };
 
 void TestCanary::initTestCase()
@@ -163,9 +164,9 @@ void TestCanary::initTestCase()
 
 QString TestCanary::carryOut(const QString &path, const QByteArray &body, const QString &end)
 {
-    const Reply made = m_fixture->call(
-        "POST", requests + path, u"developer"_s, body,
-        {{"Idempotency-Key"_ba, "canary-" + path.toLatin1() + body.right(8).toHex()}});
+    const Reply made =
+        m_fixture->call("POST", requests + path, u"developer"_s, body,
+                        {{"Idempotency-Key"_ba, "canary-" + QByteArray::number(++m_requests)}});
     const QString id = made.object().value("id"_L1).toString();
     const Reply approved =
         m_fixture->call("POST", requests + u'/' + id + u"/approve"_s, u"approver"_s, "{}");
