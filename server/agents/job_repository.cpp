@@ -139,7 +139,8 @@ const QString isReady = uR"(
 ///     (`held`). Nothing is locked while there is no job for the agent.
 /// 17. Each job gets a new lease. A lapsed claim that was never used is counted in `idle_claims`.
 ///     A used claim was counted in `attempts` at its first use. A read records whether it ran ahead
-///     of an unfinished patch (`claimed`).
+///     of an unfinished patch (`claimed`). An inspection gets the exact time of its claim, because
+///     a comparison that started during this transaction would otherwise ignore its result.
 /// 18. The request's values are kept for at least as long as the workflow allows for a claimed job
 ///     (`kept`).
 ///
@@ -207,7 +208,8 @@ const QString claimPattern = uR"(
             FOR KEY SHARE
         ), claimed AS (
             UPDATE sync_jobs j
-            SET status = 'claimed', claimed_by = held.id, claim_id = gen_random_uuid(), claimed_at = now(),
+            SET status = 'claimed', claimed_by = held.id, claim_id = gen_random_uuid(),
+                claimed_at = CASE WHEN j.discover_target LIKE 'secret:%' THEN clock_timestamp() ELSE now() END,
                 claim_expires_at = now() + :lease_seconds * interval '1 second', claim_used = false, note = NULL,
                 claim_records = jsonb_exists(:abilities, 'versions'),
                 has_passed_change = j.job_type = 'read' AND sb_waits_for_change(j.secret_id, j.created_at) IS NOT NULL,

@@ -219,8 +219,9 @@ core::Result<std::vector<AuditEvent>> askForValues(Transaction &tx, const domain
     std::vector<storage::discovery_jobs::NewInspection> jobs;
     for (const storage::Inspection &inspection : inspections) {
         jobs.push_back(inspectionJob(inspection));
-        // The running job started too early to count, and a target has only one job at a time.
-        if (inspection.isRunning)
+        // The open job may have started too early to count, even if its claim isn't visible yet. A
+        // target has only one job at a time.
+        if (inspection.isOpen)
             jobs.back().target += u"/again"_s;
     }
     const QSet<QUuid> inserted = storage::discovery_jobs::insertInspections(tx, jobs);

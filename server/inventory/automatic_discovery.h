@@ -36,7 +36,8 @@ inline constexpr int maxSecretsToReread = 1000;
 
 /// Asks agents for the keys and plain values of secrets that the caller may list, however recently
 /// they were read. A result is fresh if its CurrentValues::readAt isn't before the time of this
-/// transaction. Skips secrets that are locked or have no online agent, and reuses queued jobs.
+/// transaction. Skips secrets that are locked or have no online agent. A secret gets at most two
+/// open jobs.
 ///
 /// Counts as one call of askForKeys(). Returns RateLimited beyond that limit or maxSecretsToReread,
 /// and the transaction must then be rolled back. Otherwise, returns the audit events, if any.

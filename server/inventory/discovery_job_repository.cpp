@@ -23,7 +23,7 @@ QString selectInspections(const QString &condition)
         SELECT s.id, s.store_id, s.provider_type, nullif(s.cluster_name, '') AS cluster_name, s.kv_mount, s.secret_ref, a.id AS agent_id,
                jsonb_exists(a.abilities, 'any_names') AS takes_any_names, EXISTS (SELECT FROM current_locks) AS has_locks,
                CASE WHEN s.status = 'present' AND s.key_names IS NOT NULL AND NOT sb_is_unreadable(s) THEN s.version END AS known_version,
-               EXISTS (SELECT FROM sync_jobs j WHERE j.discover_target = 'secret:' || s.id AND j.status = 'claimed') AS is_running
+               EXISTS (SELECT FROM sync_jobs j WHERE j.discover_target = 'secret:' || s.id AND j.status IN ('queued', 'claimed')) AS is_open
         FROM secrets s CROSS JOIN LATERAL sb_agents_at(s.store_id, s.provider_type) AS a
         WHERE %1 AND s.store_id IS NOT NULL AND a.is_online AND jsonb_exists(a.abilities, 'inspect')
         ORDER BY s.id, a.last_seen_at DESC)"_s.arg(condition);
@@ -48,7 +48,7 @@ std::vector<Inspection> inspectionsFrom(const std::vector<Row> &rows)
                              .agentId = row.uuid("agent_id"_L1),
                              .knownVersion = row.text("known_version"_L1),
                              .mayBeLocked = row.flag("has_locks"_L1),
-                             .isRunning = row.flag("is_running"_L1)});
+                             .isOpen = row.flag("is_open"_L1)});
     }
     return found;
 }
@@ -168,7 +168,7 @@ std::vector<Inspection> discovery_jobs::findInspections(Transaction &tx,
     static const QString listAgents = selectInspections(uR"(
         s.id = ANY (ARRAY(SELECT sb_secret_id(id) FROM unnest(?::uuid[]) AS id))
         AND NOT EXISTS (SELECT FROM sync_jobs j
-                        WHERE j.discover_target IN ('secret:' || s.id, 'secret:' || s.id || '/again') AND j.status = 'queued'))"_s);
+                        WHERE j.discover_target = 'secret:' || s.id || '/again' AND j.status = 'queued'))"_s);
 
     return inspectionsFrom(tx.query(listAgents, {arrayOf(secretIds)}));
 }

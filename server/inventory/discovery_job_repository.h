@@ -49,8 +49,8 @@ struct Inspection
     QString knownVersion = {};
     /// False if no agent has a lock file.
     bool mayBeLocked = true;
-    /// True if an agent has already claimed an inspection of the secret.
-    bool isRunning = false;
+    /// True if an inspection of the secret is already queued or claimed.
+    bool isOpen = false;
 };
 
 namespace discovery_jobs {
@@ -75,8 +75,8 @@ void setResult(Transaction &tx, const QUuid &jobId, const api::DiscoveryResult &
 [[nodiscard]] std::optional<Inspection> findInspection(Transaction &tx, const QUuid &secretId,
                                                        std::chrono::milliseconds recent,
                                                        bool lacksValues);
-/// Like findInspection(), for each secret that has no inspection in the queue, however recently it
-/// was inspected. The result is sorted by ID.
+/// Like findInspection(), for each secret that has no second inspection in the queue, however
+/// recently it was inspected. The result is sorted by ID.
 [[nodiscard]] std::vector<Inspection> findInspections(Transaction &tx,
                                                       const QSet<QUuid> &secretIds);
 
