@@ -167,12 +167,16 @@ QStringList listRows(const Decision &decision, std::optional<int> width)
     // A blank line separates the remarks from the list of secrets.
     if (!preview.concerns.empty())
         all.append(QString());
-    for (const QString &line : itemLines(requests, preview.concerns))
+    const QStringList lines = itemLines(requests, preview.concerns);
+    for (const QString &line : lines)
         rows.add(line);
     const QStringList items = rows.take();
     all += items;
-    // Long keys could push other requests off the screen, so list those again.
-    if (std::cmp_greater(items.size(), 2 * requests.size()) && !requests.front().set) {
+    // Long keys or many values could push other requests off the screen, so list those again.
+    constexpr qsizetype maxValueLinesOnScreen = 12;
+    if ((items.size() > 2 * lines.size() ||
+         lines.size() > std::ssize(requests) + maxValueLinesOnScreen) &&
+        !requests.front().set) {
         for (const AccessRequest &request : requests)
             rows.add(shortTitle(request));
     }

@@ -1,5 +1,6 @@
 // Promotes, shows and approves plain settings with sbctl. Production is eu:web/prod/ in Vault and
-// /shop/prod/ in Parameter Store. Only production needs an approval, and only it lists BANNER.
+// /shop/prod/ in Parameter Store. Only production and eu:web/qa/ need an approval, and only they
+// list BANNER.
 #include "tests/cli/requests/folder_site.h"
 #include "tests/support/fakes/kv2_server.h"
 
@@ -55,11 +56,13 @@ class TestSbctlPlainCopy : public QObject
         put("prod/app", R"({"OPTION_1":3000,"OPTION_3":false,"DB_PASSWORD":"prod-password"})");
         put("prod/shown", R"({"OPTION_1":"3000","OPTION_2":"same","DB_PASSWORD":"prod-password"})");
         put("prod/other", R"({"OPTION_1":"1"})");
+        put("qa/first", R"({"OPTION_1":"1"})");
+        put("qa/second", R"({"OPTION_1":"2"})");
         put("staging/growing", R"({"OPTION_1":"1"})");
         put("staging/late", R"({"DB_PASSWORD":"staging-password"})");
         put("staging/url", R"({"OPTION_1":"postgres://shop:pass-word@db/shop"})");
         for (const QString &key : settings()) {
-            m_site->parameters.put(u"/shop/staging/"_s + key, "new", {{u"Type"_s, u"String"_s}});
+            m_site->parameters.put(u"/shop/staging/"_s + key, "high", {{u"Type"_s, u"String"_s}});
             if (key != u"OPTION_12")
                 m_site->parameters.put(u"/shop/prod/"_s + key, "old", {{u"Type"_s, u"String"_s}});
         }
@@ -113,8 +116,9 @@ private Q_SLOTS:
         m_site->startAgent(u"vault"_s, u"eu"_s,
                            {{u"SB_VAULT_ADDR"_s, m_vault->url().toString()},
                             {u"SB_VAULT_TOKEN"_s, QString::fromLatin1(m_vault->token())}});
-        for (const QString &folder : {u"params:/shop/prod/"_s, u"eu:web/prod/"_s})
-            VERIFY_MATCH(m_site->asAdmin(u"protect %1 --production --yes --approver "
+        for (const QString &folder : {u"params:/shop/prod/ --production"_s,
+                                      u"eu:web/prod/ --production"_s, u"eu:web/qa/"_s})
+            VERIFY_MATCH(m_site->asAdmin(u"protect %1 --yes --approver "
                                          u"approver@secret-broker.dev"_s.arg(folder)),
                          u"^0 "_s);
         listKeys(settings(), "true");
@@ -135,7 +139,7 @@ private Q_SLOTS:
         QString keys;
         for (const QString &key : settings())
             keys += u" --key "_s + key;
-        // The approver can't know that the new keys' similar names are intended.
+        // The new keys look like misspellings of the existing ones.
         VERIFY_MATCH(copy(u"eu:web/staging/app eu:web/prod/app --yes"_s + keys),
                      u"(?s)^0 .*no read is needed.*OPS-1 \\(copy from \\S*web/staging/app\\)"_s);
         QCOMPARE(readCount(), reads);
@@ -160,14 +164,15 @@ private Q_SLOTS:
         QCOMPARE(ids.size(), settingCount);
 
         Terminal terminal = approval({u"--set"_s});
-        QVERIFY2(terminal.has("[y/N]"), terminal.shown());
-        QCOMPARE(terminal.lines().filter(u" → new"_s).size(), settingCount);
-        terminal.type("y\ny\n");
+        // The new parameter has a warning, so it gets a question of its own.
+        QVERIFY2(replyTo(terminal, "[y/N]", "y"), terminal.shown());
+        QCOMPARE(terminal.lines().filter(u" → high"_s).size(), settingCount);
+        QVERIFY2(replyTo(terminal, "Approve all 12? [y/N]", "y"), terminal.shown());
         QCOMPARE(terminal.exitCode(), 0);
         const QString result = m_site->run(u"request watch "_s + ids.first());
         VERIFY_MATCH(result, u"(?s)^0 .*Note: \\S*/shop/prod/OPTION_12 "_s);
         for (const QString &key : settings())
-            QCOMPARE(m_site->parameters.content(u"/shop/prod/"_s + key), "new"_ba);
+            QCOMPARE(m_site->parameters.content(u"/shop/prod/"_s + key), "high"_ba);
         const auto created = m_site->parameters.versions(u"/shop/prod/OPTION_12"_s);
         QCOMPARE(created.back().value(u"Type").toString(), u"String"_s);
     }
@@ -221,6 +226,15 @@ private Q_SLOTS:
         const int reads = readCount();
         VERIFY_MATCH(copy(u"eu:web/staging/url eu:web/test/url --key OPTION_1 --wait"_s), u"^0 "_s);
         QCOMPARE(stored("test/url"), stored("staging/url"));
+        QCOMPARE(readCount(), reads + 1);
+    }
+
+    void copyWithinASecretNeedsARead()
+    {
+        const int reads = readCount();
+        VERIFY_MATCH(copy(u"eu:web/staging/app eu:web/staging/app OPTION_1 --as OPTION_7 --wait"_s),
+                     u"^0 "_s);
+        QCOMPARE(stored("staging/app").value(u"OPTION_7").toInt(), 5000);
         QCOMPARE(readCount(), reads + 1);
     }
 
@@ -301,14 +315,14 @@ private Q_SLOTS:
 
     void listOfRequestsHasALinePerKey()
     {
-        for (const QString &name : {u"other"_s, u"shown"_s})
-            VERIFY_MATCH(m_site->run(u"change eu:web/prod/%1 --reason x --env-file %2"_s.arg(
+        for (const QString &name : {u"first"_s, u"second"_s})
+            VERIFY_MATCH(m_site->run(u"change eu:web/qa/%1 --reason x --env-file %2"_s.arg(
                              name, m_site->fileWith("OPTION_1=7\n"))),
                          u"^0 "_s);
         Terminal terminal = approval({u"--alike"_s});
         QVERIFY2(replyTo(terminal, "[y/N]", "n"), terminal.shown());
-        VERIFY_MATCH(terminal.lines().join(u'\n'), u"web/prod/other\n    OPTION_1  1 → 7\n"_s);
-        QCOMPARE(QByteArray(terminal.shown()).count("→ 7"), 2);
+        VERIFY_MATCH(terminal.lines().join(u'\n'), u"web/qa/first\n    OPTION_1  1 → 7\n"_s);
+        VERIFY_MATCH(terminal.lines().join(u'\n'), u"web/qa/second\n    OPTION_1  2 → 7\n"_s);
     }
 
     void reasonOfSetMayOnlyContainPlainValues()
@@ -341,10 +355,11 @@ private Q_SLOTS:
     {
         VERIFY_MATCH(changeShownSecret(), u"^0 "_s);
         const QByteArray key = m_site->sbctl.runLine(u"developer"_s, u"key create"_s).out.trimmed();
-        const QString lock = m_site->fileWith(
-            "agent: " + QByteArray(32, 'k').toBase64() + "\npeople: {ana@example.org: [" + key +
-            "]}\nplaces: [{provider_type: vault, kv_mount: kv, secret_ref_prefix: web/prod/, "
-            "approvals: 0, request: [ana@example.org]}]\n");
+        const QString lock = m_site->fileWith("agent: " + QByteArray(32, 'k').toBase64() +
+                                              "\npeople: {ana@example.org: [" + key +
+                                              "]}\nplaces: [{provider_type: vault, cluster_name: "
+                                              "eu, kv_mount: kv, secret_ref_prefix: web/prod/, "
+                                              "approvals: 0, request: [ana@example.org]}]\n");
         VERIFY_MATCH(m_site->run(u"lock add "_s + lock), u"^0 "_s);
 
         for (const QString &name : {u"eu:kv//web/prod/shown"_s, m_site->pending().value(0)}) {
