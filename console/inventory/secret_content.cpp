@@ -82,12 +82,13 @@ CardLine headOfKeys(const std::vector<ComparedSecret> &secrets)
 
 /// Returns one cell of the key comparison. `key` is null if the secret isn't known to have that
 /// key.
-Cell cellOfKey(const api::SecretKey *key, const SecretDetails &secret, const QString &column)
+Cell cellOfKey(const api::SecretKey *key, const SecretDetails &secret, const QString &column,
+               bool showsValues)
 {
     const auto grey = [](const QString &text) { return Sentence().add(text, Emphasis::Muted); };
     if (key) {
         const QString lastSet = lastSetText(*key);
-        if (key->valueText.isEmpty())
+        if (!showsValues || key->valueText.isEmpty())
             return {.check = Cell::Check::Yes,
                     .text = grey(lastSet.isEmpty() ? tr("present") : lastSet)};
         return {.check = Cell::Check::Yes,
@@ -208,7 +209,11 @@ QStringList keyNamesOf(const SecretDetails &secret)
 
 bool hasPlainKeys(const SecretDetails &secret)
 {
-    return !std::ranges::all_of(secret.keys, &QString::isEmpty, &api::SecretKey::valueText);
+    if (secret.isLocked ||
+        std::ranges::all_of(secret.keys, &QString::isEmpty, &api::SecretKey::valueText))
+        return false;
+    const FoundLock locked = ownLockAt(secret.location);
+    return locked && !*locked;
 }
 
 DetailContent contentOfSecret(const SecretDetails &secret, const Callback &acknowledge)
@@ -261,7 +266,9 @@ Section sectionOfKeys(const std::vector<ComparedSecret> &secrets,
                       const std::function<Tick(const QString &key)> &tickOf)
 {
     std::map<QString, std::vector<const api::SecretKey *>> columnsByKey;
+    std::vector<bool> showsValues;
     for (std::size_t column = 0; column < secrets.size(); ++column) {
+        showsValues.push_back(hasPlainKeys(secrets[column].details));
         for (const api::SecretKey &key : secrets[column].details.keys)
             columnsByKey.try_emplace(key.name, secrets.size()).first->second[column] = &key;
     }
@@ -272,7 +279,8 @@ Section sectionOfKeys(const std::vector<ComparedSecret> &secrets,
             .name = tr("Key"), .tick = keys.front() ? tickOf(name) : Tick(), .lead = name};
         for (std::size_t column = 0; column < secrets.size(); ++column) {
             const SecretDetails &secret = secrets[column].details;
-            line.cells.push_back(cellOfKey(keys[column], secret, titleOfColumn(secret, secrets)));
+            line.cells.push_back(cellOfKey(keys[column], secret, titleOfColumn(secret, secrets),
+                                           showsValues[column]));
         }
         section.lines.push_back(std::move(line));
     }

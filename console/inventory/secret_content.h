@@ -35,6 +35,7 @@ struct KnownDelete
 [[nodiscard]] api::AccessRequest requestAbout(const api::SecretDetails &secret,
                                               api::RequestType type);
 [[nodiscard]] QStringList keyNamesOf(const api::SecretDetails &secret);
+/// Always false for a locked secret, whatever the server claims.
 [[nodiscard]] bool hasPlainKeys(const api::SecretDetails &secret);
 
 /// Returns the detail pane's content, without its sections. `acknowledge` clears the outside-change

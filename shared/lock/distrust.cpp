@@ -2,6 +2,8 @@
 
 #include "shared/lock/order_request.h"
 
+#include <algorithm>
+
 namespace sb::lock {
 
 using namespace Qt::StringLiterals;
@@ -109,6 +111,17 @@ Result<std::optional<Order>> orderToUndo(const OwnLocks &locks,
     if (const auto same = checkMatchesOrder(asSigned, *order); !same)
         return failure(same);
     return std::optional(*order);
+}
+
+bool showsValues(const AccessRequest &unverified)
+{
+    if (!unverified.keyChanges || unverified.isSigned() ||
+        std::ranges::all_of(unverified.keyChanges->keys, &QString::isEmpty,
+                            &api::KeyChange::valueText))
+        return false;
+    const auto locks = readOwnLocks();
+    const auto kept = findKeptOrder(unverified.id);
+    return locks && kept && !*kept && !mayBeLocked(*locks, unverified);
 }
 
 } // namespace sb::lock

@@ -37,4 +37,9 @@ requestAsOrdered(const OwnLocks &locks, const std::optional<KeptOrder> &kept,
                                                              const std::optional<KeptOrder> &kept,
                                                              const api::AccessRequest &unverified);
 
+/// Returns whether the request has plain values to show. A locked secret never does, whatever the
+/// server claims, because made-up values could talk someone into signing an order. This reads the
+/// machine's lock files and kept orders, and returns false if that fails.
+[[nodiscard]] bool showsValues(const api::AccessRequest &unverified);
+
 } // namespace sb::lock

@@ -6,6 +6,7 @@
 #include "cli/requests/view/key_view.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/core/uuid_text.h"
+#include "shared/lock/distrust.h"
 
 #include <algorithm>
 
@@ -40,7 +41,7 @@ bool hasUnreportedKeys(const api::DecisionPreview &preview)
 {
     return preview.isRefreshing && std::ranges::any_of(preview.items, [](const auto &item) {
                return !item.request.keyChanges.value_or(api::KeyChanges()).knownAt ||
-                      showsValues(item.request);
+                      lock::showsValues(item.request);
            });
 }
 

@@ -8,6 +8,7 @@
 #include "shared/client/await.h"
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
+#include "shared/lock/distrust.h"
 
 #include <algorithm>
 #include <utility>
@@ -102,7 +103,7 @@ private:
 
     [[nodiscard]] bool approvesValues() const
     {
-        return m_decision.isApproval() && showsValues(m_request);
+        return m_decision.isApproval() && lock::showsValues(m_request);
     }
 
     [[nodiscard]] Concern levelOfDecision() const;

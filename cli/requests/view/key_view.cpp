@@ -1,12 +1,12 @@
 #include "cli/requests/view/key_view.h"
 
 #include "cli/core/own_permissions.h"
-#include "cli/locks/own_orders.h"
 #include "cli/terminal/table.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/request_text.h"
 #include "shared/contract/routes.h"
+#include "shared/lock/distrust.h"
 
 #include <algorithm>
 #include <utility>
@@ -84,17 +84,9 @@ bool isPlainValue(const api::AccessRequest &request)
             (request.targetKeys.isEmpty() && !request.isPatch()));
 }
 
-bool showsValues(const api::AccessRequest &request)
-{
-    const auto hasValue = [](const api::KeyChange &key) { return !key.valueText.isEmpty(); };
-    return request.keyChanges && std::ranges::any_of(request.keyChanges->keys, hasValue) &&
-           !request.isSigned() && !keptOrderOf(request.id) &&
-           !lock::mayBeLocked(ownLocks(), request);
-}
-
 QStringList keyAndSummaryLines(const api::AccessRequest &request)
 {
-    const bool hasValues = showsValues(request);
+    const bool hasValues = lock::showsValues(request);
     const api::KeyChanges changes = request.keyChanges.value_or(api::KeyChanges());
     std::vector<QStringList> rows;
     for (const api::KeyChange &key : changes.keys) {

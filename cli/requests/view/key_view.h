@@ -57,10 +57,6 @@ void printIndented(const QStringList &lines);
 /// to be mentioned.
 [[nodiscard]] bool isPlainValue(const api::AccessRequest &request);
 
-/// Returns whether the request has plain values to show. A locked secret never does, whatever the
-/// server claims, because made-up values could talk someone into signing an order.
-[[nodiscard]] bool showsValues(const api::AccessRequest &request);
-
 /// Returns a terminal-safe line for each key, and one that sums up the other keys. At a terminal,
 /// plain values replace the state. Piped output has every key and its state, even `present`.
 [[nodiscard]] QStringList keyAndSummaryLines(const api::AccessRequest &request);

@@ -10,6 +10,7 @@
 #include "shared/api/request_text.h"
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
+#include "shared/lock/distrust.h"
 
 #include <algorithm>
 #include <utility>
@@ -39,7 +40,7 @@ QString memberKeyText(const AccessRequest &member, const QString &key)
     const api::KeyChanges changes = member.keyChanges.value_or(api::KeyChanges());
     if (const auto found = std::ranges::find(changes.keys, key, &api::KeyChange::keyName);
         found != changes.keys.end()) {
-        state = showsValues(member) ? found->valueText : keyStateText(member, *found);
+        state = lock::showsValues(member) ? found->valueText : keyStateText(member, *found);
         if (found->isSuspicious && !found->note.isEmpty())
             remarks.append(found->note);
     }
@@ -52,7 +53,7 @@ QString memberKeyText(const AccessRequest &member, const QString &key)
 /// Values can contain commas, so several keys with values can't share their member's line.
 bool hasOwnKeyLines(const AccessRequest &member)
 {
-    return !isPlainValue(member) && showsValues(member);
+    return !isPlainValue(member) && lock::showsValues(member);
 }
 
 QString memberChangeText(const AccessRequest &member)

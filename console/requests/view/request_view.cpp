@@ -10,6 +10,7 @@
 #include "shared/api/later_text.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/request_text.h"
+#include "shared/lock/distrust.h"
 #include "shared/lock/order_request.h"
 
 #include <algorithm>
@@ -74,6 +75,20 @@ QString lastUpdateText(const AccessRequest &request)
                ? QString()
                : tr("Secret last updated through Secret Broker by %1.")
                      .arg(oneLine(history.lastChangeBy));
+}
+
+/// Returns the request's key changes, without any values that the server reports for a locked
+/// secret.
+api::KeyChanges trustedKeyChangesOf(const AccessRequest &request)
+{
+    api::KeyChanges changes = request.keyChanges.value_or(api::KeyChanges());
+    if (lock::showsValues(request))
+        return changes;
+    for (api::KeyChange &key : changes.keys) {
+        key.valueText.clear();
+        key.isUnchanged = false;
+    }
+    return changes;
 }
 
 /// Shows a plain key's values instead of its state, and moves the remarks below them.
@@ -212,7 +227,7 @@ std::vector<CardLine> linesOfKeys(const AccessRequest &request)
 {
     if (api::createsDatabaseUser(request))
         return {};
-    const api::KeyChanges changes = request.keyChanges.value_or(api::KeyChanges());
+    const api::KeyChanges changes = trustedKeyChangesOf(request);
     QHash<QString, const api::KeyChange *> known;
     QStringList keys;
     for (const api::KeyChange &change : changes.keys) {
@@ -258,9 +273,9 @@ std::vector<CardLine> linesOfKeys(const AccessRequest &request)
 
 Sentence plainKeyTableOf(const AccessRequest &request)
 {
-    const api::KeyChanges changes = request.keyChanges.value_or(api::KeyChanges());
-    if (std::ranges::all_of(changes.keys, &QString::isEmpty, &api::KeyChange::valueText))
+    if (!lock::showsValues(request))
         return {};
+    const api::KeyChanges changes = request.keyChanges.value_or(api::KeyChanges());
     const std::vector<CardLine> lines = linesOfKeys(request);
     // One long name must not push all values to the right.
     constexpr qsizetype maxNameWidth = 24;

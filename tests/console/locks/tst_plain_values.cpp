@@ -1,10 +1,13 @@
 // On a machine with a lock file, the server does not choose where a plain value goes, and no text
 // of a requester hides what the user signs. SB_TEST_PICTURES names a folder for pictures.
 #include "console/forms/confirm_dialog.h"
+#include "console/inventory/secret_content.h"
 #include "console/requests/decide/decision_dialog.h"
 #include "console/requests/inbox/asked_value_banners.h"
 #include "console/requests/submit/asked_value_dialogs.h"
 #include "console/requests/submit/change_several_dialog.h"
+#include "console/requests/view/request_view.h"
+#include "shared/lock/order_request.h"
 #include "tests/console/locks/dialog_parts.h"
 #include "tests/console/locks/locked_fixture.h"
 #include "tests/console/support/admin_clicks.h"
@@ -375,6 +378,29 @@ private Q_SLOTS:
         enterAndSend(form, "value");
         QVERIFY(form && form->isVisible());
         SB_TRY_CONTAINS(form->problem(), u"the same ID as an earlier one"_s);
+    }
+
+    void valuesReportedForALockedSecretAreIgnored()
+    {
+        api::AccessRequest request = fixture().request(fixture().submitAsCarl(u"prod/made-up"_s));
+        request.keyChanges = api::KeyChanges{.keys = {{.keyName = u"PASSWORD"_s,
+                                                       .state = api::KeyState::Replaced,
+                                                       .valueText = u"3000 → 5000"_s,
+                                                       .isUnchanged = true}}};
+        // The lock file still applies if the server leaves out the order.
+        for (const QString &order : QStringList{request.order, QString()}) {
+            request.order = order;
+            const std::vector<console::CardLine> lines = console::linesOfKeys(request);
+            QCOMPARE(lines.size(), 1U);
+            QVERIFY(console::spokenText(lines.front()).startsWith(u"PASSWORD, replaced"_s));
+            QCOMPARE(console::plainKeyTableOf(request).text, QString());
+        }
+
+        api::SecretDetails secret{.location = lock::shownLocationOf(request)};
+        secret.keys.push_back({.name = u"PASSWORD"_s, .valueText = u"3000"_s});
+        const console::Section keys = console::sectionOfKeys(
+            {console::ComparedSecret{secret, {}}}, [](const QString &) { return console::Tick(); });
+        QCOMPARE(console::spokenText(keys.lines.front()), u"PASSWORD, yes: present"_s);
     }
 
     void longJustificationDoesNotHideWhatIsSigned()
