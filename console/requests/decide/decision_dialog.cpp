@@ -142,6 +142,8 @@ DecisionDialog::DecisionDialog(Session &session, DecisionAction action,
             [this](int least, int most) {
                 area().setFocusPolicy(most > least ? Qt::StrongFocus : Qt::NoFocus);
             });
+    connect(area().verticalScrollBar(), &QScrollBar::valueChanged, this,
+            &DecisionDialog::checkValuesSeen);
     area().setAccessibleName(tr("What you are deciding"));
     if (action == DecisionAction::Withdraw)
         buttons().button(QDialogButtonBox::Cancel)->setFocus();
@@ -275,6 +277,8 @@ void DecisionDialog::takePreview(api::DecisionPreview preview)
     showPreview(preview);
     // Lay out a long list now, so that this doesn't use up the user's time to read it.
     finishLayoutsIn(*this);
+    if (hasOtherToken)
+        m_hasSeenValues = false;
     if (std::ranges::none_of(preview.items, &DecisionItem::isDecidable))
         return showClosed();
     if (before == State::Refused)
@@ -389,6 +393,29 @@ bool DecisionDialog::isReady() const
     return m_state == State::Current && !m_view->selectedIds().isEmpty();
 }
 
+bool DecisionDialog::checkValuesSeen()
+{
+    const std::optional<int> bottom = m_view->bottomOfValues();
+    if (!bottom)
+        return true;
+    const QWidget *viewport = area().viewport();
+    m_hasSeenValues =
+        m_hasSeenValues || m_view->mapTo(viewport, QPoint(0, *bottom)).y() <= viewport->height();
+    return m_hasSeenValues;
+}
+
+void DecisionDialog::showUnseenValues()
+{
+    showProblem(tr("Nothing was submitted, because some values were out of view. Review them "
+                   "above, then confirm again."));
+    pause();
+    finishLayoutsIn(*this);
+    QTimer::singleShot(0, this, [this] {
+        finishLayoutsIn(*this);
+        area().verticalScrollBar()->triggerAction(QAbstractSlider::SliderToMaximum);
+    });
+}
+
 void DecisionDialog::send()
 {
     // Copy what the user has confirmed now, because the keychain may wait for them.
@@ -401,6 +428,8 @@ void DecisionDialog::send()
                                          ? tr("Describe what you found.")
                                      : isApproval() ? tr("Explain why this cannot wait.")
                                                     : tr("Enter a reason."));
+    if (isApproval() && !checkValuesSeen())
+        return showUnseenValues();
     if (isApproval() && m_view->isSingle() && m_view->preview().items.front().request.deletesSecret)
         input.deletesSecret = true;
     m_isPreviewDue = m_isPreviewDue || m_previewCall.isRunning();

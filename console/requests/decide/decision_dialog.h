@@ -56,6 +56,10 @@ private:
     void showChange(const QString &text);
     /// Explains why none of the requests can be decided, and leaves only “Close”.
     void showClosed();
+    /// True if the last plain value has been in view, so the user can't have missed that there are
+    /// more.
+    bool checkValuesSeen();
+    void showUnseenValues();
     void takeResponse(const client::ApiResult<client::Page<api::AccessRequest>> &response);
 
     Session &m_session;
@@ -71,6 +75,7 @@ private:
     client::CallSlot m_previewCall{this};
     /// Something changed during a call, so another preview must follow it.
     bool m_isPreviewDue = false;
+    bool m_hasSeenValues = false;
     /// Delays the next preview while an agent is looking up a secret's keys, or after an error.
     QTimer m_retry;
     /// Why the server refused to stop an approved request.

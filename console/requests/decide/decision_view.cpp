@@ -217,6 +217,8 @@ public:
         m_facts->setVisible(!facts.text.isEmpty());
     }
 
+    [[nodiscard]] const QWidget &values() const { return *m_values; }
+
     QCheckBox *const tick = new QCheckBox(this);
     /// Says why the request was left unselected.
     QString remark;
@@ -351,6 +353,25 @@ void DecisionView::showLines(const api::DecisionPreview &before)
     }
     qDeleteAll(unused);
     m_list->show();
+}
+
+std::optional<int> DecisionView::bottomOfValues() const
+{
+    std::optional<int> bottom;
+    const auto include = [&](const QWidget &values) {
+        if (values.isVisibleTo(this))
+            bottom =
+                std::max(bottom.value_or(0), values.mapTo(this, QPoint(0, values.height())).y());
+    };
+    for (const Line *line : m_lines)
+        include(line->values());
+    for (const QObject *child : m_keys->children()) {
+        // A key's title is its plain value.
+        const auto *row = dynamic_cast<const CardLineView *>(child);
+        if (row && !row->line().title.text.isEmpty())
+            include(*row);
+    }
+    return bottom;
 }
 
 QStringList DecisionView::selectedIds() const

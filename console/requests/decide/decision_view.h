@@ -33,6 +33,9 @@ public:
     /// Returns the first banner with a new concern, or null.
     [[nodiscard]] QWidget *newConcern() const { return m_newConcern; }
 
+    /// Returns the y coordinate where the last plain value ends, or nullopt if none is shown.
+    [[nodiscard]] std::optional<int> bottomOfValues() const;
+
     /// Returns the IDs of the requests that the decision would cover.
     [[nodiscard]] QStringList selectedIds() const;
     /// Returns the check boxes of the unselected requests whose only concerns are shared warnings.

@@ -11,6 +11,7 @@
 #include "tests/console/support/sample_sets.h"
 #include "tests/console/support/settle.h"
 
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QTest>
 
@@ -159,6 +160,37 @@ private Q_SLOTS:
                     .contains(u"3000 → 5000"_s));
         fixture.session().lock();
         QVERIFY(!dialog->isVisible() && !inbox->isVisible());
+    }
+
+    void valuesOutOfViewNeedASecondConfirmation()
+    {
+        PlainShop fixture;
+        QMap<QString, QString> settings;
+        QJsonObject values;
+        for (int number = 10; number < 50; ++number) {
+            settings.insert(u"LIMIT_%1"_s.arg(number), u"1000"_s);
+            values.insert(u"LIMIT_%1"_s.arg(number), u"2000"_s);
+        }
+        fixture.listKeys(QJsonDocument(QJsonArray::fromStringList(settings.keys())).toJson());
+        fixture.shop.vault.writeSettings(prodWorker, settings);
+        fixture.shop.vault.discover();
+        const QString id = fixture.shop.vault.submit(
+            prodWorker, QJsonDocument(QJsonObject{{u"key_values"_s, values}}).toJson());
+        fixture.shop.vault.work();
+        fixture.signIn(u"approver"_s);
+        DecisionDialog dialog(fixture.session(), api::DecisionAction::Approve, {{.id = QUuid(id)}});
+        dialog.show();
+        expectText(&dialog, u"1000 → 2000"_s);
+        test::settle(fixture.session());
+        const auto *approve = ConsoleFixture::child<QPushButton>(&dialog, u"send"_s);
+        QTRY_VERIFY(approve->isEnabled());
+        clickOn(&dialog, u"send"_s);
+        QVERIFY(dialog.problem().contains(u"some values were out of view"_s));
+        QTRY_VERIFY(approve->isEnabled());
+        QCOMPARE(fixture.broker.value("SELECT status FROM access_requests"), u"pending"_s);
+
+        clickOn(&dialog, u"send"_s);
+        test::waitUntilClosed(&dialog);
     }
 
     void secretPageKeepsValuesAfterLookup()
