@@ -329,7 +329,8 @@ Command undoCommand(std::vector<Option> options)
         .help =
             u"Request to undo an executed change\n\nOnce the request is approved, an agent "
             u"restores the previous values and removes any added keys. No one sees the "
-            u"values. Undo is supported for Vault, AWS, Azure and Google. Undoing a "
+            u"values, except those of plain keys. "
+            u"Undo is supported for Vault, AWS, Azure and Google. Undoing a "
             u"deletion restores the secret. If the request is in a set, the whole set is undone. You can also undo a teammate's change: “sbctl secret history” shows its ID."_s,
         .examples = {u"sbctl request undo d68d11b5 --reason \"the shop cannot log in\""_s,
                      u"sbctl request undo 1f0c9a77 --only --reason \"wrong log level\""_s},
