@@ -60,12 +60,11 @@ void noteUnknownSide(Session &session, const api::ComparedSide &side)
 {
     if (side.isKnown)
         return;
-    const QString name = terminalSafe(core::quoted(side.name));
-    if (side.name.endsWith(u'/') || side.name.endsWith(u'*'))
-        printNote(u"There are no known secrets in %1.%2"_s.arg(
-            name, nearFolderText(session, side.name.section(u':', -1))));
-    else
-        printNote(u"%1 is not a known secret.%2"_s.arg(name, nearSecretsText(session, side.name)));
+    const QString suggestion = side.name.endsWith(u'/')
+                                   ? nearFolderText(session, side.name.section(u':', -1))
+                                   : nearSecretsText(session, side.name);
+    printNote(u"%1 doesn't match any known secret.%2"_s.arg(terminalSafe(core::quoted(side.name)),
+                                                            suggestion));
 }
 
 int runComparison(Session &session, const Invocation &given)

@@ -384,7 +384,7 @@ void TestComparisonRoutes::roundTripsDoNotGrowWithFolders()
         for (int number = 0; number < size; ++number) {
             const Values port{{u"PORT"_s, QString::number(number)}};
             secrets.insert(folder + u"a/"_s + QString::number(number), port);
-            secrets.insert(folder + u"b/"_s + QString::number(number + size / 2), port);
+            secrets.insert(folder + u"b/"_s + QString::number(number + 1), port);
         }
         discover(secrets);
         const int atStart = test::roundTripsOf(*m_fixture);
