@@ -14,8 +14,8 @@ namespace {
 
 /// How long the server holds each call, and therefore how often the progress is updated.
 constexpr std::chrono::seconds comparisonWait(2);
-/// A longer table starts collapsed, because it takes a while to lay out.
-constexpr std::size_t maxUnfoldedRows = 200;
+/// Laying out many more rows would freeze the window.
+constexpr std::size_t maxComparedRows = 500;
 
 Cell cellOfSide(const api::ComparedSide &side)
 {
@@ -51,6 +51,7 @@ CompareDialog::CompareDialog(Session &session, const QString &name,
                                                .run = [this] { compareParentFolders(); },
                                                .what = tr("Go up one level on both sides")},
                                               this)});
+    m_rows->setUnfolded(true);
     column().addWidget(m_rows);
     column().addStretch(1);
     m_summary->setObjectName(u"summary"_s);
@@ -174,13 +175,19 @@ void CompareDialog::showRows()
                              .lead = oneLine(row.label),
                              .cells = {cellOfComparedKey(row.left), cellOfComparedKey(row.right)}});
     }
-    const bool isShort = lines.size() <= maxUnfoldedRows;
+    CardLine rest{.name = tr("Other keys")};
+    if (lines.size() > maxComparedRows) {
+        rest.text.add(tr("Showing the first %1 of %2 keys. To see the rest, compare smaller "
+                         "folders or run “sbctl compare”.")
+                          .arg(maxComparedRows)
+                          .arg(lines.size()),
+                      Emphasis::Caution);
+        lines.resize(maxComparedRows);
+    }
     if (!lines.empty())
         lines.insert(lines.begin(), CardLine{.cells = {cellOfSide(m_comparison.left),
                                                        cellOfSide(m_comparison.right)}});
-    m_rows->setUnfolded(false);
-    m_rows->setLines(lines, {});
-    m_rows->setUnfolded(isShort);
+    m_rows->setLines(lines, {rest});
     makeRoom();
 }
 

@@ -91,8 +91,8 @@ Cell cellOfKey(const api::SecretKey *key, const SecretDetails &secret, const QSt
         if (!showsValues || key->valueText.isEmpty())
             return {.check = Cell::Check::Yes,
                     .text = grey(lastSet.isEmpty() ? tr("present") : lastSet)};
-        return {.check = Cell::Check::Yes,
-                .text = key->value ? sentenceOfValue(key->valueText) : grey(key->valueText),
+        // No check mark, which would suggest that the values match.
+        return {.text = key->value ? sentenceOfValue(key->valueText) : grey(key->valueText),
                 .tip = lastSet};
     }
     const QString tip = api::withLocalTimes(secret.keysText);

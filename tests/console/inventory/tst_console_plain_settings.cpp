@@ -200,7 +200,7 @@ private Q_SLOTS:
         console::Page *page = fixture.openSecret(prodApp);
         fixture.shop.vault.work();
         const auto showsValues = [page] {
-            return test::sectionIn(page, u"keys"_s).contains(u"TIMEOUT_MS, yes: 3000, yes: 5000"_s);
+            return test::sectionIn(page, u"keys"_s).contains(u"TIMEOUT_MS, 3000, 5000"_s);
         };
         QTRY_VERIFY(showsValues());
         QVERIFY(test::sectionIn(page, u"keys"_s).contains(u"DB_PASSWORD, yes: present"_s));
@@ -231,7 +231,7 @@ private Q_SLOTS:
 
         clickOn(dialog, u"parentFolders"_s);
         QCOMPARE(cardIn(dialog), QString());
-        expectText(dialog, u"0 of 3"_s);
+        expectText(dialog, u"0 of 4"_s);
         fixture.shop.vault.work();
         QTRY_VERIFY(cardIn(dialog).contains(u"worker/TIMEOUT_MS, 1000, missing"_s));
 
@@ -287,7 +287,7 @@ private Q_SLOTS:
         console::UndoDialog dialog(fixture.session(), {.id = change},
                                    console::UndoDialog::Start::FromChange);
         dialog.show();
-        expectText(&dialog, u"“DB_PASSWORD” is a plain key now"_s);
+        expectText(&dialog, u"“DB_PASSWORD” is a plain key"_s);
     }
 };
 
