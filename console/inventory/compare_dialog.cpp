@@ -15,7 +15,7 @@ namespace {
 /// How long the server holds each call, and therefore how often the progress is updated.
 constexpr std::chrono::seconds comparisonWait(2);
 /// Laying out many more rows would freeze the window.
-constexpr std::size_t maxComparedRows = 500;
+constexpr std::size_t maxComparedRows = 200;
 
 Cell cellOfSide(const api::ComparedSide &side)
 {
