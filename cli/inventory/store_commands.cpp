@@ -346,8 +346,8 @@ std::vector<Command> storeCommands()
         {.words = {storeWord, u"drop-alias"_s},
          .positionals = {u"provider"_s, storeWord},
          .help = u"Release a store's old name\n\nSpecify the store by the alias you want to "
-                 u"release. Requests that use the alias will wait until another store takes the "
-                 u"name. The alias must not be in use by any rule or agent."_s,
+                 u"release. New requests that use the alias are refused until another store "
+                 u"takes the name. The alias must not be in use by any rule or agent."_s,
          .examples = {u"sbctl store drop-alias vault prod"_s},
          .run = dropStoreAlias},
         aboutStore(

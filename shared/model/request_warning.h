@@ -113,7 +113,7 @@ inline constexpr auto knownWarnings = std::to_array<KnownWarning>({
     {u"access_not_allowed", u"danger",
      u"The requested duration is longer than the workflow allows."},
     {u"creates_json", u"warning",
-     u"This creates a JSON object. For a plain value, use the key “value”."},
+     u"This creates a JSON object. For a single value, use the key “value”."},
     {u"creates_unencrypted", u"warning",
      u"If this parameter doesn't exist yet, it will be created without encryption, like the one "
      u"that it's copied from."},

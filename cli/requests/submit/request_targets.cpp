@@ -198,7 +198,7 @@ QString newJsonWarning(const RequestTarget &target, const api::RequestPreview &p
         !api::factsOf(target.draft.targetProviderType).impliesValueKey)
         return {};
     return terminalSafe(u"Warning: If %1 does not exist yet, this creates a JSON object. For a "
-                        u"plain value, use the key “value”."_s.arg(core::quoted(target.name)));
+                        u"single value, use the key “value”."_s.arg(core::quoted(target.name)));
 }
 
 void stopAtInvalidName(Session &session, const client::RequestDraft &draft)

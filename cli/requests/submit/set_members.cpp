@@ -182,7 +182,7 @@ bool mayMeanOtherMember(const Invocation &given, const AccessRequest &first, con
     QStringList keys = allKeys({}, given);
     for (const QString &option : {generateOption, removeKeyOption, u"--without"_s})
         keys += given.options.value(option);
-    // For a plain value, any other key is the secret's own name, or stopAtKeysOfFolder() refuses
+    // For a single value, any other key is the secret's own name, or stopAtKeysOfFolder() refuses
     // it.
     if (isPlainValue(first))
         return keys.contains(api::valueKey);

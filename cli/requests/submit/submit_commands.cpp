@@ -527,7 +527,7 @@ int submitChanges(Session &session, const Invocation &given, RequestTargets targ
         stop(u"Specify the key to change with --key, --value-file, --value-stdin, --env-file, "
              u"--generate, --ask, --ask-link or --remove."_s +
              (api::factsOf(targets.front().draft.targetProviderType).impliesValueKey
-                  ? u" For a plain value, use the key “value”, as in --value-stdin value."_s
+                  ? u" For a single value, use the key “value”, as in --value-stdin value."_s
                   : QString()));
     const lock::Secrets intended = prepareForValues(session, targets, values.outline(keys));
     checkMayRequest(session);

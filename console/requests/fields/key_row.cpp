@@ -207,7 +207,7 @@ void KeyRow::showImpliedName(const QString &name)
 {
     m_key->setPlaceholderText(name.isEmpty() ? tr("KEY") : name);
     m_key->setToolTip(name.isEmpty() ? tr("Key name, such as PASSWORD")
-                                     : tr("Leave empty for a plain value. A key name makes the "
+                                     : tr("Leave empty for a single value. A key name makes the "
                                           "parameter a JSON object"));
 }
 

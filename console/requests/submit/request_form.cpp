@@ -272,7 +272,7 @@ bool RequestForm::checkPlannedChange(const PlannedChange &change,
         const bool isPlain =
             impliesPlainValue(draft.targetProviderType, preview ? *preview : api::RequestPreview());
         if (!isPlain)
-            showProblem(tr("%1 does not hold a plain value. Enter the name of the key to change.")
+            showProblem(tr("%1 does not hold a single value. Enter the name of the key to change.")
                             .arg(name));
         return isPlain;
     }
@@ -281,7 +281,7 @@ bool RequestForm::checkPlannedChange(const PlannedChange &change,
             doubts.append(u"%1: %2"_s.arg(name, oneLine(*warning)));
     } else if (draft.targetKeys.size() > draft.removedKeys.size()) {
         doubts.append(tr("%1: If the parameter doesn't exist yet, this creates a JSON object. For "
-                         "a plain value, use the key “value”.")
+                         "a single value, use the key “value”.")
                           .arg(name));
     }
     return true;

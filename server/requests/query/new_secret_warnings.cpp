@@ -58,7 +58,7 @@ void addNewSecretWarnings(storage::Transaction &tx, const domain::Caller &caller
         api::addWarning(preview,
                         newSecretWarning(createsJson,
                                          u"If the parameter doesn't exist yet, this creates a JSON "
-                                         u"object. For a plain value, use the key “value”."_s));
+                                         u"object. For a single value, use the key “value”."_s));
 }
 
 } // namespace sb::services

@@ -78,7 +78,7 @@ private Q_SLOTS:
         serve(u"aws-params"_s);
         m_agent->discover({{u"/shop/db"_s, 1}});
         const QString text =
-            u"This creates a JSON object. For a plain value, use the key “value”."_s;
+            u"This creates a JSON object. For a single value, use the key “value”."_s;
         QCOMPARE(textOf(preview(u"/shop/new"_s, {u"K"_s}), m_json), text);
         QCOMPARE(textOf(preview(u"/shop/new"_s, {u"K"_s, u"value"_s}), m_json), text);
         for (const QJsonObject &other :
