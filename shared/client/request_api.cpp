@@ -248,6 +248,8 @@ core::Result<SetCheck> setCheckFrom(const codec::JsonNode &node)
         MemberCheck &member = check.members.emplace_back();
         api::readValue(reader, u"preview"_s, member.preview);
         api::readValue(reader, u"undo_preview"_s, member.undoPreview);
+        api::readValue(reader, u"plain_keys"_s, member.plainKeys);
+        api::readValue(reader, u"plain_text"_s, member.plainText);
         if (const auto problem = reader.object(u"problem"))
             member.refusal = refusalOf(*problem);
         if (const auto read = reader.finish(); !read)

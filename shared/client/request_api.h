@@ -93,6 +93,9 @@ struct MemberCheck
     /// For a change or a read, if the caller may list the secret.
     std::optional<api::RequestPreview> preview = {};
     std::optional<api::UndoPreview> undoPreview = {};
+    /// These two replace those of `preview` if there is none, unless the member is refused.
+    QStringList plainKeys = {};
+    QString plainText = {};
     /// Why submitting this member would fail, with pointers into the member's own body.
     std::optional<ApiError> refusal = {};
 };

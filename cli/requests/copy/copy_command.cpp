@@ -13,6 +13,7 @@
 #include "cli/requests/read/awaited_read.h"
 #include "cli/requests/read/value_reveal.h"
 #include "cli/requests/submit/named_targets.h"
+#include "cli/requests/submit/set_checks.h"
 #include "cli/requests/submit/typed_keys.h"
 #include "cli/requests/submit/value_warnings.h"
 #include "cli/terminal/terminal_text.h"
@@ -113,8 +114,15 @@ void checkCopiedChange(Session &session, const Invocation &given, Copy &copy)
     for (;;) {
         auto response =
             session.tryCall(session.requests().checkPatch, withSuffix(target.draft, origin), keys);
-        if (response || !asksForOtherReason(session, given, response.error(), target.draft))
-            return session.orStop(std::move(response));
+        if (!response && asksForOtherReason(session, given, response.error(), target.draft))
+            continue;
+        session.orStop(std::move(response));
+        break;
+    }
+    if (copy.destination.isHidden()) {
+        copy.destination.preview =
+            previewWithoutListing(session, withSuffix(target.draft, origin), keys);
+        confirmExposedValues(session, given, {copy}, copy.shownWarnings);
     }
 }
 
@@ -286,8 +294,10 @@ int copyValues(Session &session, const Invocation &given)
     if (!plainValues && !given.has(copyRequest))
         confirmSource(session, given, copy);
     const QString reason = confirmCopy(session, given, copy);
-    if (plainValues)
+    if (plainValues) {
+        checkStillCurrent(session, given, copy, *plainValues);
         return submitCopy(session, given, copy, std::nullopt, std::move(*plainValues));
+    }
     client::RequestDraft draft = copy.source.target.draft;
     draft.justification = u"%1 (copy to %2)"_s.arg(reason, copy.destination.target.name).trimmed();
     AwaitedReads reads;

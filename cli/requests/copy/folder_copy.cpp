@@ -110,6 +110,8 @@ public:
                 stop(u"Specify a reason for the approvers with --reason."_s);
         }
         checkChanges(m_session, m_given, m_destinations, originSuffix(m_sourceName));
+        // Without secret.list, only this check finds the plain keys.
+        confirmExposedValues(m_session, m_given, copies(), m_shownWarnings);
     }
 
     void awaitValues(std::optional<std::chrono::milliseconds> timeout)
@@ -237,8 +239,10 @@ int copyFolder(Session &session, const Invocation &given, Folder source)
     FolderCopy copy(session, given, source, *destination);
     auto plainValues = fetchPlainValues(session, copy.copies(), source, *destination);
     copy.confirm(!plainValues);
-    if (plainValues)
+    if (plainValues) {
+        checkStillCurrent(session, copy.copies(), source, *destination, *plainValues);
         return copy.submit(std::move(*plainValues));
+    }
     copy.awaitValues(timeoutOf(given));
     auto values = copy.reveal();
     try {

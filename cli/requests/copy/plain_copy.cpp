@@ -5,6 +5,7 @@
 #include "cli/requests/view/key_view.h"
 #include "cli/requests/view/request_view.h"
 #include "cli/requests/watch/comparison_wait.h"
+#include "cli/terminal/questions.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/core/clock.h"
 #include "shared/core/uuid_text.h"
@@ -142,9 +143,7 @@ void announcePlainCopy(const std::vector<Copy> &copies)
     printError(u"This only copies plain settings, so no read is needed."_s);
 }
 
-} // namespace
-
-std::optional<SourceValues> fetchPlainValues(Session &session, const Invocation &given, Copy &copy)
+std::optional<SourceValues> currentValuesOf(Session &session, const Invocation &given, Copy &copy)
 {
     const bool isKnownAsPlain = isPlainOnBothSides(copy);
     const bool mayBePlain = copy.foundKeys.isEmpty() && copy.source.preview.secretId &&
@@ -168,16 +167,13 @@ std::optional<SourceValues> fetchPlainValues(Session &session, const Invocation 
         takeFoundKeys(session, copy, keys);
         checkDirection(given, copy, copy.source.preview.isProduction);
     }
-    auto values = isPlainOnBothSides(copy) ? sourceValuesIn(*comparison, {}, copy) : std::nullopt;
-    if (values)
-        announcePlainCopy({copy});
-    return values;
+    return isPlainOnBothSides(copy) ? sourceValuesIn(*comparison, {}, copy) : std::nullopt;
 }
 
-std::optional<std::vector<SourceValues>> fetchPlainValues(Session &session,
-                                                          const std::vector<Copy> &copies,
-                                                          const Folder &source,
-                                                          const Folder &destination)
+std::optional<std::vector<SourceValues>> currentValuesOf(Session &session,
+                                                         const std::vector<Copy> &copies,
+                                                         const Folder &source,
+                                                         const Folder &destination)
 {
     if (!std::ranges::all_of(copies, isPlainOnBothSides))
         return std::nullopt;
@@ -197,8 +193,70 @@ std::optional<std::vector<SourceValues>> fetchPlainValues(Session &session,
             return std::nullopt;
         all.push_back(std::move(*values));
     }
-    announcePlainCopy(copies);
     return all;
+}
+
+bool areSameValues(const SourceValues &some, const SourceValues &others)
+{
+    return std::ranges::equal(some, others, [](const auto &one, const auto &other) {
+        return one.keyName == other.keyName && one.type == other.type &&
+               one.value.view() == other.value.view();
+    });
+}
+
+[[noreturn]] void stopAtChangedSource()
+{
+    stop(u"The source has changed since this command started, so nothing was copied. Run the "
+         u"command again."_s,
+         exit_codes::conflict);
+}
+
+/// Returns whether a whole JSON object is copied to where some of its keys may be plain.
+bool mayExposeInnerKeys(const Copy &copy)
+{
+    return copy.destination.preview.hasPlainKeys && copy.source.preview.secretForm == u"keys" &&
+           copy.sourceForm() == CopyForm::Whole && copy.destinationForm() == CopyForm::Whole;
+}
+
+} // namespace
+
+std::optional<SourceValues> fetchPlainValues(Session &session, const Invocation &given, Copy &copy)
+{
+    auto values = currentValuesOf(session, given, copy);
+    if (values)
+        announcePlainCopy({copy});
+    return values;
+}
+
+std::optional<std::vector<SourceValues>> fetchPlainValues(Session &session,
+                                                          const std::vector<Copy> &copies,
+                                                          const Folder &source,
+                                                          const Folder &destination)
+{
+    auto values = currentValuesOf(session, copies, source, destination);
+    if (values)
+        announcePlainCopy(copies);
+    return values;
+}
+
+void checkStillCurrent(Session &session, const Invocation &given, Copy copy,
+                       const SourceValues &values)
+{
+    if (!canReachUser())
+        return;
+    const auto current = currentValuesOf(session, given, copy);
+    if (!current || !areSameValues(*current, values))
+        stopAtChangedSource();
+}
+
+void checkStillCurrent(Session &session, const std::vector<Copy> &copies, const Folder &source,
+                       const Folder &destination, const std::vector<SourceValues> &values)
+{
+    if (!canReachUser())
+        return;
+    const auto current = currentValuesOf(session, copies, source, destination);
+    if (!current || !std::ranges::equal(*current, values, areSameValues))
+        stopAtChangedSource();
 }
 
 void confirmExposedValues(const Session &session, const Invocation &given,
@@ -207,6 +265,13 @@ void confirmExposedValues(const Session &session, const Invocation &given,
     QStringList warnings;
     QStringList audience;
     for (const Copy &copy : copies) {
+        if (const QString warning = terminalSafe(
+                u"Warning: %1 is a JSON object, and some keys are plain in %2. If the object has "
+                u"any of them, anyone who can list the copy and request or approve access to it "
+                u"will see their values."_s.arg(core::quoted(copy.source.target.name),
+                                                core::quoted(copy.destination.target.name)));
+            mayExposeInnerKeys(copy) && !shown.contains(warning))
+            warnings.append(warning);
         for (const QString &key : copy.foundKeys) {
             if (areAllPlain(copy.source, {key}) ||
                 !areAllPlain(copy.destination, copy.renamed({key})))

@@ -19,6 +19,13 @@ using SourceValues = std::vector<client::RevealedValue>;
 fetchPlainValues(Session &session, const std::vector<Copy> &copies, const Folder &source,
                  const Folder &destination);
 
+/// Ends the command if the source no longer has the values that fetchPlainValues() returned,
+/// because a prompt can wait for hours.
+void checkStillCurrent(Session &session, const Invocation &given, Copy copy,
+                       const SourceValues &values);
+void checkStillCurrent(Session &session, const std::vector<Copy> &copies, const Folder &source,
+                       const Folder &destination, const std::vector<SourceValues> &values);
+
 /// Ends the command unless the user accepts that hidden values will become plain. Skips the
 /// warnings in `shown`, and adds the others to it.
 void confirmExposedValues(const Session &session, const Invocation &given,

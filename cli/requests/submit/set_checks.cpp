@@ -43,9 +43,15 @@ SetDraft setOfPlaceholders(const RequestTargets &targets, const QString &reasonS
     return set;
 }
 
+api::RequestPreview previewIn(const MemberCheck &check)
+{
+    return check.preview.value_or(
+        api::RequestPreview{.plainKeys = check.plainKeys, .plainText = check.plainText});
+}
+
 void takePreview(RequestTarget &target, const MemberCheck &check)
 {
-    const auto &preview = target.preview.emplace(check.preview.value_or(api::RequestPreview()));
+    const auto &preview = target.preview.emplace(previewIn(check));
     // New secrets in a folder aren't looked up by name, so only the preview says that they're
     // missing.
     if (target.state == api::SecretState::Unknown &&
@@ -181,6 +187,17 @@ void checkChanges(Session &session, const Invocation &given, RequestTargets &tar
             stopAtRefusedMember(
                 session, targets[static_cast<std::size_t>(refused - checks.begin())], refusal);
     }
+}
+
+api::RequestPreview previewWithoutListing(Session &session, const client::RequestDraft &draft,
+                                          const QStringList &keys)
+{
+    SetDraft set{.type = client::SetType::Patch};
+    client::SetMemberDraft &member = set.members.emplace_back();
+    member.draft = draft;
+    for (const QString &key : keys)
+        member.values.push_back({.keyName = key});
+    return previewIn(checksOf(session, std::move(set)).front());
 }
 
 void checkValueOfMember(const RequestTarget &target, const core::SecretBytes &value)

@@ -34,6 +34,9 @@ void previewChanges(Session &session, RequestTargets &targets, const QDeadlineTi
 /// the reason, the user is prompted for another. Also updates the targets' previews.
 void checkChanges(Session &session, const Invocation &given, RequestTargets &targets,
                   const QString &reasonSuffix);
+/// Returns all that a requester without secret.list can learn about a change: its plain keys.
+[[nodiscard]] api::RequestPreview
+previewWithoutListing(Session &session, const client::RequestDraft &draft, const QStringList &keys);
 /// Ends the command if the target's store can't hold this value, so that the user learns that
 /// before any further prompt.
 void checkValueOfMember(const RequestTarget &target, const core::SecretBytes &value);

@@ -121,7 +121,8 @@ RequestTargets possibleUndos(Session &session, const VisibleSet &set, const Requ
     const auto checks = checkWithoutReason(session, setOf(client::SetType::Undo, undos));
     RequestTargets possible;
     for (std::size_t at = 0; at < undos.size(); ++at) {
-        const auto &[preview, undoPreview, refusal] = checks[at];
+        const auto &undoPreview = checks[at].undoPreview;
+        const auto &refusal = checks[at].refusal;
         const AccessRequest &member =
             *std::ranges::find(set.members, undos[at].draft.undoesId, &AccessRequest::id);
         if (refusal && !undoPreview) {

@@ -1,5 +1,6 @@
 #include "server/platform/http/error_mapping.h"
 #include "server/platform/rest/routes.h"
+#include "server/requests/plain/plain_change_rules.h"
 #include "server/requests/request_body.h"
 #include "server/requests/routes.h"
 #include "server/requests/submit/set_submission.h"
@@ -30,12 +31,15 @@ Response respondWithChecks(const Request &request, const std::vector<services::M
 {
     codec::JsonWriter json;
     json.beginObject().key(u"members").beginArray();
-    for (const auto &[preview, undoPreview, refusal] : checks) {
+    for (const auto &[preview, undoPreview, refusal, plainKeys] : checks) {
         json.beginObject();
         if (preview)
             api::writeObject(json.key(u"preview"), *preview);
         if (undoPreview)
             api::writeObject(json.key(u"undo_preview"), *undoPreview);
+        if (!plainKeys.isEmpty())
+            json.field(u"plain_keys", plainKeys)
+                .field(u"plain_text", domain::plainKeysText(plainKeys));
         if (refusal)
             json.key(u"problem").raw(http::problem(*refusal, request.call.requestId).body);
         json.endObject();

@@ -258,9 +258,12 @@ Result<std::vector<MemberCheck>> SetSubmission::check(const domain::CallContext 
             continue;
         }
         // An old login is no fault of the member. The submission asks for a fresh one.
-        if (const auto valid = checkMember(call, member, accepted);
-            !valid && valid.error().code != ErrorCode::FreshLoginRequired)
+        const auto valid = checkMember(call, member, accepted);
+        if (!valid && valid.error().code != ErrorCode::FreshLoginRequired)
             result.refusal = valid.error();
+        // Even a requester who can't list the secret must know that others will see a value.
+        if (valid && !result.preview && !result.undoPreview)
+            result.plainKeys = accepted.back().plainKeys;
     }
     return checks;
 }

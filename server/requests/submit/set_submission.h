@@ -12,6 +12,8 @@ struct MemberCheck
     std::optional<api::UndoPreview> undoPreview = {};
     /// Why the member would be refused, with pointers into its own body.
     std::optional<core::Error> refusal = {};
+    /// The plain keys of a change that would be accepted. Only set without a preview.
+    QStringList plainKeys = {};
 };
 
 class SetSubmission

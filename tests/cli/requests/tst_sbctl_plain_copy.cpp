@@ -60,6 +60,7 @@ class TestSbctlPlainCopy : public QObject
         put("qa/second", R"({"OPTION_1":"2"})");
         put("staging/growing", R"({"OPTION_1":"1"})");
         put("staging/late", R"({"DB_PASSWORD":"staging-password"})");
+        put("staging/moving", R"({"OPTION_1":"1"})");
         put("staging/url", R"({"OPTION_1":"postgres://shop:pass-word@db/shop"})");
         for (const QString &key : settings()) {
             m_site->parameters.put(u"/shop/staging/"_s + key, "high", {{u"Type"_s, u"String"_s}});
@@ -68,6 +69,7 @@ class TestSbctlPlainCopy : public QObject
         }
         m_site->parameters.put(u"/shop/staging/DB_PASSWORD"_s, "staging-password");
         m_site->parameters.put(u"/shop/safe/OPTION_1"_s, "encrypted");
+        m_site->parameters.put(u"/shop/json/config"_s, R"({"BANNER":"still-secret"})");
         m_site->parameters.put(u"/shop/open/OPTION_1"_s, "old", {{u"Type"_s, u"String"_s}});
     }
 
@@ -276,6 +278,44 @@ private Q_SLOTS:
         VERIFY_MATCH(result, u"(?s)^6 .*“BANNER” is hidden, but its copy"_s);
         QVERIFY(!result.contains(u"already been revealed"));
         QCOMPARE(m_site->pending(), QStringList());
+    }
+
+    void requesterWhoCannotListTheDestinationIsWarnedToo()
+    {
+        const auto setPermissions = [&](const QByteArray &change) {
+            runSql(m_site->sbctl.programs.databaseUrl(),
+                   "UPDATE roles SET permissions = permissions " + change +
+                       " WHERE name = 'developer'");
+        };
+        setPermissions("- 'secret.list'");
+        const auto restore = qScopeGuard([&] { setPermissions(R"(|| '["secret.list"]')"); });
+        const int requests = m_site->requestCount();
+        for (const QString &sides : {u"eu:web/staging/app eu:web/test/blind --key"_s,
+                                     u"params:/shop/staging/ params:/shop/blind/"_s})
+            VERIFY_MATCH(copy(sides + u" DB_PASSWORD --as OPTION_1"_s),
+                         u"(?s)^6 .*will be plain.*Anyone who"_s);
+        QCOMPARE(m_site->requestCount(), requests);
+    }
+
+    void wholeJsonObjectIsNotCopiedToPlainKeysByAccident()
+    {
+        const QString result = copy(u"params:/shop/json/ params:/shop/prod/ config"_s);
+        VERIFY_MATCH(result, u"(?s)^6 .*config” is a JSON object, and some keys are plain"_s);
+        QVERIFY(!result.contains(u"already been revealed"));
+        QCOMPARE(m_site->pending(), QStringList());
+    }
+
+    void valueThatChangesDuringAPromptIsNotCopied()
+    {
+        const int requests = m_site->requestCount();
+        const auto terminal =
+            m_site->open(u"copy eu:web/staging/moving eu:web/prod/other --key OPTION_1"_s);
+        QVERIFY2(terminal->has("Reason"), terminal->shown());
+        put("staging/moving", R"({"OPTION_1":"2"})");
+        terminal->type("OPS-1\n");
+        QCOMPARE(terminal->exitCode(), 6);
+        QVERIFY2(terminal->has("The source has changed"), terminal->shown());
+        QCOMPARE(m_site->requestCount(), requests);
     }
 
     void valuesAreShownInPlaceOfTheState()
