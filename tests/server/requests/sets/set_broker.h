@@ -161,6 +161,8 @@ public:
         QHash<QString, QJsonObject> jobs;
         for (QJsonObject job = agent.claim(); !job.isEmpty(); job = agent.claim())
             jobs.insert(job.value(u"payload")[u"request_id"].toString(), job);
+        // A server with periodic work may have queued a discovery, which has no request.
+        jobs.remove(QString());
         return jobs;
     }
 
