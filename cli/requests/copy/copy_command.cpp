@@ -367,9 +367,8 @@ std::vector<Command> copyCommands()
                  u"keep their types, and sbctl warns you if the destination can't hold one. Locked "
                  u"secrets cannot be copied.\n\nIf every key is plain in both secrets, sbctl skips "
                  u"the read, so only the change needs approval.\n\nThe source and destination can "
-                 u"also both be "
-                 u"folders, as in “sbctl change”. Each key then means one secret. The reads are "
-                 u"decided together, and so are the changes."_s,
+                 u"also both be folders, as in “sbctl change”. Each key then means one secret. The "
+                 u"reads are decided together, and so are the changes."_s,
          .examples = {u"sbctl copy eu:shop/db aws:shop/database USER PASSWORD --reason \"move\""_s,
                       u"sbctl copy shop/db shop/cache PASSWORD --as DB_PASSWORD"_s,
                       u"sbctl copy /shop/staging/ /shop/prod/ API_URL LOG_LEVEL"_s},
