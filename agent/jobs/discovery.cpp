@@ -194,7 +194,9 @@ Result<JobResult> inspect(const JobTools &tools, const ParsedJob &job, JobState 
                     .provider = wanted->provider,
                     .latest = latestVersionIn(job.payload),
                     .plainKeys = job.payload.plainKeys};
-    if (const QString &known = job.payload.knownVersion; !known.isEmpty()) {
+    // Confirming a version also confirms its plain values, which the lock file may now withhold.
+    if (const QString &known = job.payload.knownVersion;
+        !known.isEmpty() && (work.plainKeys.isEmpty() || tools.mayReportValues())) {
         const auto isKnown = retryProvider<bool>(tools.random, stop, [&] {
             return work.provider->isAtVersion(work.target, known, stop);
         });

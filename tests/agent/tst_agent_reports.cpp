@@ -431,7 +431,8 @@ private Q_SLOTS:
         const QTemporaryDir folder;
         QFile lock(folder.filePath(u"lock.yaml"_s));
         const auto allow = [&](const QByteArray &jobs) {
-            const QByteArray text = "places: [{provider_type: file, unsigned: [" + jobs + "]}]\n";
+            const QByteArray text = "places: [{provider_type: file, unsigned: [" + jobs +
+                                    "]}, {provider_type: aws-sm, unsigned: [" + jobs + "]}]\n";
             const bool isWritten = lock.open(QIODevice::WriteOnly) &&
                                    lock.write(text) == text.size() &&
                                    lock.setPermissions(QFile::ReadOwner | QFile::WriteOwner);
@@ -447,8 +448,21 @@ private Q_SLOTS:
         QCOMPARE(plainValuesIn(m_stores->runListing(
                      m_stores->plane.addPatch(file, shopDb, {{.key = u"URL"_s, .value = "x"}}))),
                  R"([{"key_name":"LEVEL"},{"key_name":"URL"}])");
+        // The server may still have values from when the file allowed reads.
+        const QString aws = u"aws-sm"_s;
+        m_stores->aws.put(shopDb, R"({"LEVEL": "canary-of-content"})");
+        const QString version =
+            m_stores->runListing(m_stores->addInspection(aws)).secret["version"_L1].toString();
+        QVERIFY(!version.isEmpty());
+        const auto inspectKnownVersion = [&] {
+            const QUuid job = m_stores->addInspection(aws);
+            m_stores->plane.addToPayload(job, u"known_version"_s, version);
+            return plainValuesIn(m_stores->runListing(job));
+        };
+        QCOMPARE(inspectKnownVersion(), R"([{"key_name":"LEVEL"}])");
 
         QVERIFY(allow("read"));
+        QCOMPARE(inspectKnownVersion(), "[]");
         m_stores->writeSecret(shopDb, R"({"LEVEL": "info"})");
         QCOMPARE(plainValuesIn(m_stores->runListing(m_stores->addInspection(file))),
                  R"([{"key_name":"LEVEL","text":"info","type":"string"}])");
