@@ -1,6 +1,5 @@
 #include "server/inventory/current_values.h"
 
-#include "shared/api/provider_types.h"
 #include "shared/checks/plain_settings.h"
 #include "shared/core/invisible_text.h"
 #include "shared/model/permission.h"
@@ -84,13 +83,6 @@ bool CurrentValues::lacksListedValue() const
         return !plainKeys.isEmpty();
     return std::ranges::any_of(*keys,
                                [&](const QString &key) { return isListed(key) && !valueOf(key); });
-}
-
-QStringList plainKeysUnder(const api::Workflow *readWorkflow, const api::Location &secret)
-{
-    if (!readWorkflow || api::factsOf(secret.providerType).createsDatabaseUsers)
-        return {};
-    return readWorkflow->plainKeys;
 }
 
 bool maySeeCurrentValues(const Caller &caller, const ScopeTarget &place)

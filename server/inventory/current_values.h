@@ -4,7 +4,6 @@
 
 #include "server/platform/common/scope_match.h"
 #include "shared/api/comparison.h"
-#include "shared/api/workflow.h"
 
 #include <map>
 
@@ -47,10 +46,6 @@ struct CurrentValues
     /// hidden ones, because an agent's lock file may have changed.
     [[nodiscard]] bool lacksListedValue() const;
 };
-
-/// Returns the list for a secret that isn't locked. `readWorkflow` is null if none applies.
-[[nodiscard]] QStringList plainKeysUnder(const api::Workflow *readWorkflow,
-                                         const api::Location &secret);
 
 /// `place` must be the secret's own, as in CurrentValues.
 [[nodiscard]] bool maySeeCurrentValues(const Caller &caller, const ScopeTarget &place);

@@ -22,43 +22,6 @@ using storage::Transaction;
 
 namespace {
 
-/// Gives each place the project and environment that own it, and returns the places' lists.
-std::vector<QStringList> claimAndList(Transaction &tx, std::vector<ScopeTarget> &places)
-{
-    if (places.empty())
-        return {};
-    QStringList refs;
-    for (const ScopeTarget &place : places)
-        refs.append(place.location.effectiveRef);
-    const auto claims = storage::environments::listClaimsOn(tx, refs);
-    for (ScopeTarget &place : places)
-        place = domain::claimedPlace({.location = place.location,
-                                      .isDefaultMount = place.isDefaultMount,
-                                      .storeId = place.storeId,
-                                      .storeNames = place.storeNames},
-                                     claims);
-
-    auto [policies, workflows] = storage::workflows::listWithPoliciesForEach(tx, places);
-    std::ranges::sort(policies, domain::ranksBefore);
-    std::vector<const api::Policy *> ranked;
-    for (const api::Policy &policy : policies)
-        ranked.push_back(&policy);
-    std::vector<QStringList> lists;
-    for (const ScopeTarget &place : places)
-        lists.push_back(domain::plainKeysUnder(
-            domain::choosePolicy(ranked, workflows, place, api::RequestType::Read).workflow,
-            place.location));
-
-    if (std::ranges::all_of(lists, &QStringList::isEmpty))
-        return lists;
-    const auto allLocks = storage::locks::listAtEach(tx, places);
-    for (auto &&[list, locks] : std::views::zip(lists, allLocks)) {
-        if (domain::lockingAgentOf(locks))
-            list.clear();
-    }
-    return lists;
-}
-
 /// Finds the secrets, and fills in their places and lists.
 QHash<QUuid, StoredValues> findWithLists(Transaction &tx, const QSet<QUuid> &ids)
 {
@@ -68,7 +31,7 @@ QHash<QUuid, StoredValues> findWithLists(Transaction &tx, const QSet<QUuid> &ids
     std::vector<ScopeTarget> places;
     for (const StoredValues &secret : std::as_const(secrets))
         places.push_back(secret.current.place);
-    const auto lists = claimAndList(tx, places);
+    const auto lists = plainKeysAt(tx, places);
     for (std::size_t at = 0; StoredValues & secret : secrets) {
         secret.current.place = places.at(at);
         secret.current.plainKeys = lists.at(at++);
@@ -118,9 +81,40 @@ PlainValues decodedPlainValues(const core::Result<core::SecretBytes> &bytes)
 
 } // namespace
 
-std::vector<QStringList> plainKeysAt(Transaction &tx, std::vector<ScopeTarget> places)
+std::vector<QStringList> plainKeysAt(Transaction &tx, std::vector<ScopeTarget> &places)
 {
-    return claimAndList(tx, places);
+    if (places.empty())
+        return {};
+    QStringList refs;
+    for (const ScopeTarget &place : places)
+        refs.append(place.location.effectiveRef);
+    const auto claims = storage::environments::listClaimsOn(tx, refs);
+    for (ScopeTarget &place : places)
+        place = domain::claimedPlace({.location = place.location,
+                                      .isDefaultMount = place.isDefaultMount,
+                                      .storeId = place.storeId,
+                                      .storeNames = place.storeNames},
+                                     claims);
+
+    auto [policies, workflows] = storage::workflows::listWithPoliciesForEach(tx, places);
+    std::ranges::sort(policies, domain::ranksBefore);
+    std::vector<const api::Policy *> ranked;
+    for (const api::Policy &policy : policies)
+        ranked.push_back(&policy);
+    std::vector<QStringList> lists;
+    for (const ScopeTarget &place : places)
+        lists.push_back(domain::plainKeysUnder(
+            domain::choosePolicy(ranked, workflows, place, api::RequestType::Read).workflow,
+            place.location));
+
+    if (std::ranges::all_of(lists, &QStringList::isEmpty))
+        return lists;
+    const auto allLocks = storage::locks::listAtEach(tx, places);
+    for (auto &&[list, locks] : std::views::zip(lists, allLocks)) {
+        if (domain::lockingAgentOf(locks))
+            list.clear();
+    }
+    return lists;
 }
 
 QHash<QUuid, domain::CurrentValues> PlainSettings::load(Transaction &tx,

@@ -13,10 +13,10 @@ namespace sb::services {
 class FingerprintKey;
 
 /// Returns the list that applies today to each place, in the same order. It comes from the workflow
-/// for reads, and is empty for locked secrets and database users. Ignores the places' projects and
-/// environments, and uses those of the targets that cover them.
+/// for reads, and is empty for locked secrets and database users. Replaces the places' projects
+/// and environments with those of the targets that cover them.
 [[nodiscard]] std::vector<QStringList> plainKeysAt(storage::Transaction &tx,
-                                                   std::vector<domain::ScopeTarget> places);
+                                                   std::vector<domain::ScopeTarget> &places);
 
 class PlainSettings
 {

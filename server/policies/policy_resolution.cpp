@@ -193,4 +193,20 @@ core::Result<Snapshot> snapshotOf(const Resolution &resolution)
     return snapshot;
 }
 
+QStringList plainKeysUnder(const Workflow *readWorkflow, const api::Location &secret)
+{
+    if (!readWorkflow || api::factsOf(secret.providerType).createsDatabaseUsers)
+        return {};
+    return readWorkflow->plainKeys;
+}
+
+QStringList plainKeysUnder(const std::vector<Policy> &policies,
+                           const std::vector<Workflow> &workflows, const ScopeTarget &place)
+{
+    if (std::ranges::all_of(workflows, &QStringList::isEmpty, &Workflow::plainKeys))
+        return {};
+    const Resolution reads = resolvePolicy(policies, workflows, place, api::RequestType::Read);
+    return plainKeysUnder(reads.workflow ? &*reads.workflow : nullptr, place.location);
+}
+
 } // namespace sb::domain

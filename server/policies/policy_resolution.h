@@ -65,6 +65,15 @@ Resolution resolvePolicy(std::vector<api::Policy> policies,
                          const std::vector<api::Workflow> &workflows, const ScopeTarget &place,
                          api::RequestType type);
 
+/// Returns the plain keys of a secret that isn't locked. `readWorkflow` is the workflow for reads
+/// at the secret's own place, or null if none applies.
+[[nodiscard]] QStringList plainKeysUnder(const api::Workflow *readWorkflow,
+                                         const api::Location &secret);
+/// The same, but chooses the workflow first. `policies` may be in any order.
+[[nodiscard]] QStringList plainKeysUnder(const std::vector<api::Policy> &policies,
+                                         const std::vector<api::Workflow> &workflows,
+                                         const ScopeTarget &place);
+
 /// Returns the part of the resolution that the request stores. Fails with 422 no_workflow if there
 /// is no workflow.
 core::Result<Snapshot> snapshotOf(const Resolution &resolution);

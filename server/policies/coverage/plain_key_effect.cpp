@@ -1,7 +1,6 @@
 #include "server/policies/coverage/plain_key_effect.h"
 
 #include "server/policies/coverage/requirement_losses.h"
-#include "shared/api/provider_types.h"
 #include "shared/core/wording.h"
 
 #include <algorithm>
@@ -12,18 +11,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Returns the workflow that decides which keys are plain at the place, or null if none can be.
-const api::Workflow *workflowForPlainKeys(const PlaceRules &rules)
-{
-    return api::factsOf(rules.place.location.providerType).createsDatabaseUsers
-               ? nullptr
-               : rules.read.choice.workflow;
-}
-
 QStringList keysListedAt(const PlaceRules &rules)
 {
-    const api::Workflow *workflow = workflowForPlainKeys(rules);
-    return workflow ? workflow->plainKeys : QStringList();
+    return plainKeysUnder(rules.read.choice.workflow, rules.place.location);
 }
 
 /// Returns `“A” becomes` or `“A” and “B” become`.
@@ -58,8 +48,8 @@ QString PlainKeySentences::Folders::text() const
 
 void PlainKeySentences::notePlace(const PlaceRules &now)
 {
-    if (const api::Workflow *workflow = workflowForPlainKeys(now))
-        m_usedWorkflows.insert(workflow->id);
+    if (!keysListedAt(now).isEmpty())
+        m_usedWorkflows.insert(now.read.choice.workflow->id);
 }
 
 void PlainKeySentences::addFolder(const api::SecretFolder &folder, const PlainKeyShift &shift)

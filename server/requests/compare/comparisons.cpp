@@ -155,7 +155,8 @@ void loadCompared(Transaction &tx, const PlainSettings &plainSettings, Compariso
         else
             withoutRow.push_back(secret);
     }
-    const auto lists = plainKeysAt(tx, placesOfCompared(withoutRow));
+    auto places = placesOfCompared(withoutRow);
+    const auto lists = plainKeysAt(tx, places);
     for (const auto &[secret, list] : std::views::zip(withoutRow, lists))
         secret->current.plainKeys = list;
     const auto loaded = plainSettings.load(tx, ids);

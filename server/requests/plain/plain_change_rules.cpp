@@ -1,7 +1,6 @@
 #include "server/requests/plain/plain_change_rules.h"
 
 #include "server/platform/common/sentence_text.h"
-#include "server/policies/policy_resolution.h"
 #include "server/requests/request_permissions.h"
 #include "server/requests/values/value_check_rules.h"
 #include "shared/api/change_text.h"
@@ -116,15 +115,6 @@ QString summaryOfPlainRows(const PlainRows &rows)
 }
 
 } // namespace
-
-QStringList plainKeysUnder(const std::vector<api::Policy> &policies,
-                           const std::vector<api::Workflow> &workflows, const ScopeTarget &place)
-{
-    if (std::ranges::all_of(workflows, &QStringList::isEmpty, &api::Workflow::plainKeys))
-        return {};
-    const Resolution reads = resolvePolicy(policies, workflows, place, RequestType::Read);
-    return plainKeysUnder(reads.workflow ? &*reads.workflow : nullptr, place.location);
-}
 
 QStringList listedKeysOf(const api::AccessRequest &change, const QStringList &listed,
                          bool isOneValue)

@@ -11,11 +11,6 @@ namespace sb::domain {
 
 inline constexpr QStringView exposureWarning = u"exposes_hidden_value";
 
-/// Returns the list of plain keys at `place`, which must be the own place of an unlocked secret.
-[[nodiscard]] QStringList plainKeysUnder(const std::vector<api::Policy> &policies,
-                                         const std::vector<api::Workflow> &workflows,
-                                         const ScopeTarget &place);
-
 /// Returns the change's keys that `listed` covers. Deletes and restores name no keys, so they get
 /// the whole list. `isOneValue` means that the secret is known to hold a single value.
 [[nodiscard]] QStringList listedKeysOf(const api::AccessRequest &change, const QStringList &listed,
