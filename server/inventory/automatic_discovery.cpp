@@ -13,6 +13,7 @@
 #include "shared/core/uuid_text.h"
 
 #include <algorithm>
+#include <functional>
 #include <ranges>
 
 namespace sb::services {
@@ -72,19 +73,6 @@ std::optional<QString> unlessEmpty(const QString &text)
     return text.isEmpty() ? std::nullopt : std::optional(text);
 }
 
-/// Like discovery_jobs::findInspection(), but returns nullopt for a locked secret, which the agent
-/// only reads for a signed order.
-std::optional<storage::Inspection> findAllowedInspection(Transaction &tx, const QUuid &secretId,
-                                                         std::chrono::milliseconds recent,
-                                                         bool lacksValues = false)
-{
-    auto found = storage::discovery_jobs::findInspection(tx, secretId, recent, lacksValues);
-    if (found && found->mayBeLocked &&
-        domain::lockingAgentOf(storage::locks::listAt(tx, found->storeId, found->location)))
-        return std::nullopt;
-    return found;
-}
-
 storage::discovery_jobs::NewInspection inspectionJob(const storage::Inspection &inspection)
 {
     const api::Location &location = inspection.location;
@@ -92,7 +80,8 @@ storage::discovery_jobs::NewInspection inspectionJob(const storage::Inspection &
                                inspection.knownVersion);
     job.secretId = inspection.secretId;
     return {.job = job,
-            .target = secretResource(inspection.secretId),
+            .target =
+                secretResource(inspection.secretId) + (inspection.isOpen ? u"/again"_s : QString()),
             .requiredAbility = api::withAbilityForName(u"inspect"_s, location.providerType,
                                                        location.effectiveRef)};
 }
@@ -107,16 +96,24 @@ AuditEvent inspectionEvent(const storage::Inspection &inspection, const api::Job
             .correlationId = job.correlationId};
 }
 
-std::optional<AuditEvent> queueInspection(Transaction &tx, const storage::Inspection &inspection,
-                                          std::chrono::milliseconds recent)
+/// Returns the audit events of the jobs that were queued.
+std::vector<AuditEvent> queueInspections(Transaction &tx,
+                                         const std::vector<storage::Inspection> &inspections)
 {
-    const auto [job, target, ability] = inspectionJob(inspection);
-    if (!storage::jobs::insertScheduled(
-            tx, job, {.target = target, .recent = recent, .requiredAbility = ability}))
-        return std::nullopt;
-    return inspectionEvent(inspection, job);
+    std::vector<AuditEvent> events;
+    if (inspections.empty())
+        return events;
+    const auto jobs =
+        inspections | std::views::transform(inspectionJob) | std::ranges::to<std::vector>();
+    const QSet<QUuid> inserted = storage::discovery_jobs::insertInspections(tx, jobs);
+    for (const auto &[inspection, queued] : std::views::zip(inspections, jobs)) {
+        if (inserted.contains(queued.job.id))
+            events.push_back(inspectionEvent(inspection, queued.job));
+    }
+    return events;
 }
 
+/// An agent only reads a locked secret for a signed order.
 std::vector<storage::Inspection> withoutLocked(Transaction &tx,
                                                std::vector<storage::Inspection> inspections)
 {
@@ -134,6 +131,18 @@ std::vector<storage::Inspection> withoutLocked(Transaction &tx,
     return unlocked;
 }
 
+/// Like discovery_jobs::findInspections(), but omits locked secrets and those with an open job.
+std::vector<storage::Inspection> findNewInspections(Transaction &tx, const QSet<QUuid> &secretIds,
+                                                    std::chrono::milliseconds recent,
+                                                    bool lacksValues)
+{
+    if (secretIds.isEmpty())
+        return {};
+    auto found = storage::discovery_jobs::findInspections(tx, secretIds, recent, lacksValues);
+    std::erase_if(found, std::mem_fn(&storage::Inspection::isOpen));
+    return withoutLocked(tx, std::move(found));
+}
+
 /// Returns the seconds to wait if the caller has no lookup left.
 std::optional<int> takeLookup(Transaction &tx, const domain::Caller &caller)
 {
@@ -141,12 +150,18 @@ std::optional<int> takeLookup(Transaction &tx, const domain::Caller &caller)
                                      perCallerAndMinute);
 }
 
-core::Failure tooManyLookups(int seconds)
+/// Takes one lookup for `count` secrets. Returns the seconds to wait if that exceeds a limit.
+std::optional<int> takeLookupOfMany(Transaction &tx, const domain::Caller &caller, int count)
 {
-    return core::failure(
-        core::Error{.code = core::ErrorCode::RateLimited,
-                    .message = u"You have looked up too many secrets. Try again in a minute."_s,
-                    .retryAfterSeconds = seconds});
+    if (const auto wait = takeLookup(tx, caller))
+        return wait;
+    const QString subject = u"reread:"_s + core::toText(caller.id);
+    const auto excess = storage::call_rates::spend(tx, subject, maxSecretsToReread, count) - 1min;
+    if (excess <= 0s)
+        return std::nullopt;
+    // Refund them, because the transaction may still commit.
+    (void)storage::call_rates::spend(tx, subject, maxSecretsToReread, -count);
+    return static_cast<int>(std::chrono::ceil<std::chrono::seconds>(excess).count());
 }
 
 } // namespace
@@ -195,62 +210,50 @@ std::vector<AuditEvent> discoverDueStores(Transaction &tx,
 std::optional<AuditEvent> askForKeys(Transaction &tx, const domain::Caller &caller,
                                      const QUuid &secretId, bool lacksValues)
 {
-    const auto inspection = findAllowedInspection(tx, secretId, oncePerSecret, lacksValues);
-    if (!inspection || takeLookup(tx, caller))
+    const auto inspections = findNewInspections(tx, {secretId}, oncePerSecret, lacksValues);
+    if (inspections.empty() || takeLookup(tx, caller))
         return std::nullopt;
-    return queueInspection(tx, *inspection, lacksValues ? 0min : oncePerSecret);
+    const auto events = queueInspections(tx, inspections);
+    return events.empty() ? std::nullopt : std::optional(events.front());
 }
 
 core::Result<std::vector<AuditEvent>> askForValues(Transaction &tx, const domain::Caller &caller,
                                                    const QSet<QUuid> &secretIds)
 {
-    if (const auto wait = takeLookup(tx, caller))
-        return tooManyLookups(*wait);
+    // An open job may have started too early to count, even if its claim isn't visible yet, so such
+    // a secret gets a second one.
     const auto inspections =
-        withoutLocked(tx, storage::discovery_jobs::findInspections(tx, secretIds));
-    const auto excess =
-        storage::call_rates::spend(tx, u"reread:"_s + core::toText(caller.id), maxSecretsToReread,
-                                   static_cast<int>(inspections.size())) -
-        1min;
-    if (excess > 0s)
-        return tooManyLookups(
-            static_cast<int>(std::chrono::ceil<std::chrono::seconds>(excess).count()));
+        withoutLocked(tx, storage::discovery_jobs::findInspections(tx, secretIds, 0ms, true));
+    if (const auto wait = takeLookupOfMany(tx, caller, static_cast<int>(inspections.size())))
+        return core::failure(
+            core::Error{.code = core::ErrorCode::RateLimited,
+                        .message = u"You have looked up too many secrets. Try again in a minute."_s,
+                        .retryAfterSeconds = *wait});
+    return queueInspections(tx, inspections);
+}
 
-    std::vector<storage::discovery_jobs::NewInspection> jobs;
-    for (const storage::Inspection &inspection : inspections) {
-        jobs.push_back(inspectionJob(inspection));
-        // The open job may have started too early to count, even if its claim isn't visible yet. A
-        // target has only one job at a time.
-        if (inspection.isOpen)
-            jobs.back().target += u"/again"_s;
-    }
-    const QSet<QUuid> inserted = storage::discovery_jobs::insertInspections(tx, jobs);
-    std::vector<AuditEvent> events;
-    for (const auto &[inspection, queued] : std::views::zip(inspections, jobs)) {
-        if (inserted.contains(queued.job.id))
-            events.push_back(inspectionEvent(inspection, queued.job));
-    }
-    return events;
+std::vector<AuditEvent> askForRecentValues(Transaction &tx, const domain::Caller &caller,
+                                           const QSet<QUuid> &secretIds)
+{
+    const auto inspections = findNewInspections(tx, secretIds, oncePerSecret, true);
+    if (inspections.empty() || takeLookupOfMany(tx, caller, static_cast<int>(inspections.size())))
+        return {};
+    return queueInspections(tx, inspections);
 }
 
 std::vector<AuditEvent> askForNewKeys(Transaction &tx, const QUuid &storeId,
                                       const QSet<QUuid> &secretIds)
 {
-    std::vector<AuditEvent> events;
     if (secretIds.isEmpty())
-        return events;
-    for (const QUuid &id : storage::discovery_jobs::listRequestedSecrets(tx, storeId)) {
-        // No minimum interval applies here, because even a recent result was for a different
-        // version.
-        const auto inspection =
-            secretIds.contains(id) ? findAllowedInspection(tx, id, 0ms) : std::nullopt;
-        if (auto asked = inspection ? queueInspection(tx, *inspection, 0ms) : std::nullopt) {
-            asked->actor = u"system"_s;
-            events.push_back(std::move(*asked));
-        }
-        if (events.size() == maxInspectionsPerListing)
-            break;
-    }
+        return {};
+    const auto requested = storage::discovery_jobs::listRequestedSecrets(tx, storeId);
+    // No minimum interval applies here, because even a recent result was for a different version.
+    auto inspections = findNewInspections(
+        tx, secretIds & QSet<QUuid>(requested.begin(), requested.end()), 0ms, false);
+    inspections.resize(std::min(inspections.size(), maxInspectionsPerListing));
+    auto events = queueInspections(tx, inspections);
+    for (AuditEvent &event : events)
+        event.actor = u"system"_s;
     return events;
 }
 

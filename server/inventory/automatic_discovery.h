@@ -39,10 +39,16 @@ inline constexpr int maxSecretsToReread = 1000;
 /// transaction. Skips secrets that are locked or have no online agent. A secret gets at most two
 /// open jobs.
 ///
-/// Counts as one call of askForKeys(). Returns RateLimited beyond that limit or maxSecretsToReread,
-/// and the transaction must then be rolled back. Otherwise, returns the audit events, if any.
+/// Counts as one call of askForKeys(). Returns RateLimited beyond that limit or maxSecretsToReread.
+/// Otherwise, returns the audit events, if any.
 [[nodiscard]] core::Result<std::vector<AuditEvent>>
 askForValues(storage::Transaction &tx, const domain::Caller &caller, const QSet<QUuid> &secretIds);
+
+/// Like askForValues(), but asks at most once a minute per secret, so that clients can poll. Beyond
+/// the caller's limits, it asks for nothing.
+[[nodiscard]] std::vector<AuditEvent> askForRecentValues(storage::Transaction &tx,
+                                                         const domain::Caller &caller,
+                                                         const QSet<QUuid> &secretIds);
 
 /// Asks an agent for the keys of each secret in `secretIds` that has a pending request. These
 /// secrets have a new version, so voters would otherwise no longer be warned about a misspelled

@@ -16,19 +16,6 @@ namespace {
 const QString storeOfDiscovery = uR"(
     coalesce(store_id, sb_store_called(payload ->> 'target_provider_type', coalesce(scope_cluster, payload ->> 'cluster_name'))))"_s;
 
-/// Builds a query with a row for each secret `s` that meets the condition and each of its agents.
-QString selectInspections(const QString &condition)
-{
-    return uR"(
-        SELECT s.id, s.store_id, s.provider_type, nullif(s.cluster_name, '') AS cluster_name, s.kv_mount, s.secret_ref, a.id AS agent_id,
-               jsonb_exists(a.abilities, 'any_names') AS takes_any_names, EXISTS (SELECT FROM current_locks) AS has_locks,
-               CASE WHEN s.status = 'present' AND s.key_names IS NOT NULL AND NOT sb_is_unreadable(s) THEN s.version END AS known_version,
-               EXISTS (SELECT FROM sync_jobs j WHERE j.discover_target = 'secret:' || s.id AND j.status IN ('queued', 'claimed')) AS is_open
-        FROM secrets s CROSS JOIN LATERAL sb_agents_at(s.store_id, s.provider_type) AS a
-        WHERE %1 AND s.store_id IS NOT NULL AND a.is_online AND jsonb_exists(a.abilities, 'inspect')
-        ORDER BY s.id, a.last_seen_at DESC)"_s.arg(condition);
-}
-
 /// Picks the first suitable agent for each secret.
 std::vector<Inspection> inspectionsFrom(const std::vector<Row> &rows)
 {
@@ -145,32 +132,29 @@ void discovery_jobs::setResult(Transaction &tx, const QUuid &jobId,
     tx.execute(keepResult, {jsonText(std::vector{result}), jobId});
 }
 
-std::optional<Inspection> discovery_jobs::findInspection(Transaction &tx, const QUuid &secretId,
-                                                         std::chrono::milliseconds recent,
-                                                         bool lacksValues)
-{
-    static const QString listAgents = selectInspections(uR"(
-        s.id = ? AND (s.key_names IS NULL OR s.keys_known_at < now() - :recent * interval '1 millisecond'
-                      OR :lacks::boolean)
-        AND NOT EXISTS (SELECT FROM sync_jobs j WHERE j.discover_target = 'secret:' || s.id
-                                                  AND j.created_at > greatest(
-            now() - :recent * interval '1 millisecond',
-            (SELECT max(updated_at) FROM workflow_definitions WHERE :lacks::boolean AND plain_keys <> '[]'))))"_s);
-
-    const auto found = inspectionsFrom(
-        tx.query(listAgents, {secretId, {"recent", recent.count()}, {"lacks", lacksValues}}));
-    return found.empty() ? std::nullopt : std::optional(found.front());
-}
-
 std::vector<Inspection> discovery_jobs::findInspections(Transaction &tx,
-                                                        const QSet<QUuid> &secretIds)
+                                                        const QSet<QUuid> &secretIds,
+                                                        std::chrono::milliseconds recent,
+                                                        bool lacksValues)
 {
-    static const QString listAgents = selectInspections(uR"(
-        s.id = ANY (ARRAY(SELECT sb_secret_id(id) FROM unnest(?::uuid[]) AS id))
-        AND NOT EXISTS (SELECT FROM sync_jobs j
-                        WHERE j.discover_target = 'secret:' || s.id || '/again' AND j.status = 'queued'))"_s);
+    // The OFFSETs keep PostgreSQL from reading the jobs of all secrets.
+    static const QString listAgents = uR"(
+        SELECT s.id, s.store_id, s.provider_type, nullif(s.cluster_name, '') AS cluster_name, s.kv_mount, s.secret_ref, a.id AS agent_id,
+               jsonb_exists(a.abilities, 'any_names') AS takes_any_names, EXISTS (SELECT FROM current_locks) AS has_locks,
+               CASE WHEN s.status = 'present' AND s.key_names IS NOT NULL AND NOT sb_is_unreadable(s) THEN s.version END AS known_version,
+               EXISTS (SELECT FROM sync_jobs j WHERE j.discover_target = 'secret:' || s.id AND j.status IN ('queued', 'claimed')) AS is_open
+        FROM secrets s CROSS JOIN LATERAL sb_agents_at(s.store_id, s.provider_type) AS a
+        WHERE s.id = ANY (ARRAY(SELECT sb_secret_id(id) FROM unnest(?::uuid[]) AS id))
+          AND s.store_id IS NOT NULL AND a.is_online AND jsonb_exists(a.abilities, 'inspect')
+          AND (s.key_names IS NULL OR s.keys_known_at < now() - :recent * interval '1 millisecond' OR :lacks::boolean)
+          AND NOT EXISTS (SELECT FROM sync_jobs j WHERE j.discover_target = 'secret:' || s.id || '/again' AND j.status = 'queued' OFFSET 0)
+          AND NOT EXISTS (SELECT FROM sync_jobs j WHERE %1 AND j.created_at > greatest(
+                              now() - :recent * interval '1 millisecond',
+                              (SELECT max(updated_at) FROM workflow_definitions WHERE :lacks::boolean AND plain_keys <> '[]')) OFFSET 0)
+        ORDER BY s.id, a.last_seen_at DESC)"_s.arg(inspectsSecret);
 
-    return inspectionsFrom(tx.query(listAgents, {arrayOf(secretIds)}));
+    return inspectionsFrom(tx.query(
+        listAgents, {arrayOf(secretIds), {"recent", recent.count()}, {"lacks", lacksValues}}));
 }
 
 QSet<QUuid> discovery_jobs::insertInspections(Transaction &tx,

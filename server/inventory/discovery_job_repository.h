@@ -55,6 +55,11 @@ struct Inspection
 
 namespace discovery_jobs {
 
+/// SQL condition: the job `j` is an inspection of the secret `s`. A target has only one open job at
+/// a time, so a second inspection has its own.
+inline constexpr QStringView inspectsSecret =
+    u"j.discover_target IN ('secret:' || s.id, 'secret:' || s.id || '/again')";
+
 /// Locks and returns the discoveries that the agent has claimed and that its report about `store`
 /// may belong to. There can only be more than one if `claimId` is unset.
 [[nodiscard]] std::vector<RunningDiscovery> lockRunning(Transaction &tx, const QUuid &agentId,
@@ -69,16 +74,13 @@ void addListing(Transaction &tx, const QUuid &jobId, const Listing &listing);
 [[nodiscard]] std::optional<Listing> findListing(Transaction &tx, const QUuid &jobId);
 void setResult(Transaction &tx, const QUuid &jobId, const api::DiscoveryResult &result);
 
-/// Finds an agent to inspect the secret. Returns nullopt if no agent can, or if the keys were
-/// already requested or reported within `recent`. With `lacksValues`, neither a recent report
-/// counts, nor a request from before a list of plain keys was changed.
-[[nodiscard]] std::optional<Inspection> findInspection(Transaction &tx, const QUuid &secretId,
-                                                       std::chrono::milliseconds recent,
-                                                       bool lacksValues);
-/// Like findInspection(), for each secret that has no second inspection in the queue, however
-/// recently it was inspected. The result is sorted by ID.
-[[nodiscard]] std::vector<Inspection> findInspections(Transaction &tx,
-                                                      const QSet<QUuid> &secretIds);
+/// Finds an agent to inspect each secret, and sorts the result by ID. Omits a secret if no agent
+/// can, if it has a second inspection in the queue, or if its keys were already requested or
+/// reported within `recent`. With `lacksValues`, neither a recent report counts, nor a request from
+/// before a list of plain keys was changed.
+[[nodiscard]] std::vector<Inspection> findInspections(Transaction &tx, const QSet<QUuid> &secretIds,
+                                                      std::chrono::milliseconds recent,
+                                                      bool lacksValues);
 
 struct NewInspection
 {

@@ -1,5 +1,6 @@
 #include "server/inventory/plain_value_repository.h"
 
+#include "server/inventory/discovery_job_repository.h"
 #include "server/inventory/secret_page_repository.h"
 #include "server/platform/database/id_array.h"
 
@@ -9,14 +10,14 @@ using namespace Qt::StringLiterals;
 
 QHash<QUuid, StoredValues> plain_values::find(Transaction &tx, const QSet<QUuid> &ids)
 {
-    static const QString listValues =
-        u"SELECT wanted.id AS wanted_id,"_s + secretPlaceColumns() + uR"(,
+    static const QString listValues = u"SELECT wanted.id AS wanted_id,"_s + secretPlaceColumns() +
+                                      uR"(,
                s.version, s.form, s.json_error, s.key_names, s.keys_read_at, s.plain_values,
                s.missing_at IS NOT NULL AS is_absent, sb_is_unreadable(s) AS is_unreadable,
                EXISTS (SELECT FROM sync_jobs j
-                       WHERE j.discover_target IN ('secret:' || s.id, 'secret:' || s.id || '/again')
-                         AND j.finished_at IS NULL AND j.created_at > now() - interval '10 minutes') AS is_refreshing
-        FROM unnest((SELECT ?::uuid[])) AS wanted (id) JOIN secrets s ON s.id = (SELECT sb_secret_id(wanted.id)))"_s;
+                       WHERE %1 AND j.finished_at IS NULL AND j.created_at > now() - interval '10 minutes') AS is_refreshing
+        FROM unnest((SELECT ?::uuid[])) AS wanted (id) JOIN secrets s ON s.id = (SELECT sb_secret_id(wanted.id)))"_s
+                                          .arg(discovery_jobs::inspectsSecret);
 
     QHash<QUuid, StoredValues> found;
     for (const auto rows = tx.query(listValues, {arrayOf(ids)}); const Row &row : rows) {

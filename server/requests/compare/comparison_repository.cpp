@@ -1,5 +1,6 @@
 #include "server/requests/compare/comparison_repository.h"
 
+#include "server/inventory/discovery_job_repository.h"
 #include "server/platform/database/id_array.h"
 #include "server/platform/database/json_text.h"
 #include "shared/core/uuid_text.h"
@@ -15,10 +16,6 @@ namespace {
 /// An SQL table `p` with the places from comparedPlacesText().
 const QString comparedPlaces =
     u" jsonb_to_recordset(:places::jsonb) AS p (at integer, store uuid, type text, mount text, ref text) "_s;
-
-/// SQL condition: `j` is an inspection of the secret `s`.
-const QString inspectsSecret =
-    u" j.discover_target IN ('secret:' || s.id, 'secret:' || s.id || '/again') "_s;
 
 /// SQL condition: the job `j` is running or about to. A job that is queued for a retry counts as
 /// failed, so that nobody waits for a store that is down.
@@ -99,8 +96,8 @@ std::vector<domain::SecretLookup> comparisons::findLookups(Transaction &tx,
                              AND kv_mount IS NOT DISTINCT FROM p.mount AND merged_into IS NULL LIMIT 1) AS s ON true
         LEFT JOIN LATERAL (SELECT j.status,)"_s +
                                        isPromisingJob + uR"(AS is_open FROM sync_jobs j
-                           WHERE)"_s + inspectsSecret +
-                                       uR"(AND j.created_at > sb_ts(:since) - interval '1 hour'
+                           WHERE )"_s + discovery_jobs::inspectsSecret.toString() +
+                                       uR"( AND j.created_at > sb_ts(:since) - interval '1 hour'
                              AND (j.finished_at IS NULL OR coalesce(j.claimed_at, j.finished_at) >= sb_ts(:since))
                            ORDER BY is_open DESC, j.created_at DESC LIMIT 1) AS job ON true
         ORDER BY p.at)"_s;
@@ -139,9 +136,8 @@ bool comparisons::isAnyAwaited(Transaction &tx, const QSet<QUuid> &ids, core::Ti
     static const QString findAwaited = uR"(
         SELECT FROM secrets s
         WHERE s.id = ANY (?::uuid[]) AND (s.keys_read_at >= sb_ts(?)) IS NOT TRUE
-          AND EXISTS (SELECT FROM sync_jobs j WHERE)"_s +
-                                       inspectsSecret + u"AND"_s + isPromisingJob +
-                                       u"OFFSET 0) LIMIT 1"_s;
+          AND EXISTS (SELECT FROM sync_jobs j WHERE %1 AND %2 OFFSET 0) LIMIT 1)"_s.arg(
+        discovery_jobs::inspectsSecret, isPromisingJob);
 
     return tx.queryRow(findAwaited, {arrayOf(ids), since}).has_value();
 }

@@ -51,7 +51,7 @@ class TestAgentSilence : public QObject
             online[u"discovery"_s] =
                 !storage::stores::listDue(tx, {store.toString(QUuid::WithoutBraces)}).empty();
             online[u"keys"_s] =
-                storage::discovery_jobs::findInspection(tx, secret, 0ms, false).has_value();
+                !storage::discovery_jobs::findInspections(tx, {secret}, 0ms, false).empty();
             return online;
         });
     }
