@@ -16,8 +16,9 @@
 #include "server/requests/sets/set_repository.h"
 #include "server/requests/values/secret_wrap_repository.h"
 #include "shared/api/job_payload.h"
+#include "shared/api/store_rules.h"
+#include "shared/checks/plain_settings.h"
 
-#include <algorithm>
 #include <ranges>
 
 namespace sb::services {
@@ -62,19 +63,35 @@ void addVersionsToPayload(api::Job &job, const storage::ClaimFacts &facts)
         job.payload.insert(member, json.value(member));
 }
 
-/// Asks for the secrets' plain values. An inspection must then read a known version again, unless
-/// the server has them all.
-void addPlainKeysToPayloads(Transaction &tx, const PlainSettings &plainSettings,
-                            std::vector<api::Job> &jobs)
+/// Removes the keys that are no longer listed from a change's plain keys. It may overwrite hidden
+/// values there, so an undo must warn before it brings them back.
+///
+/// This locks the request after its job. That's rare enough to leave a deadlock to the retry.
+void hideUnlistedKeys(Transaction &tx, const api::Job &job, QStringList plainKeys,
+                      const domain::CurrentValues &secret)
+{
+    const auto isUnlisted = [&](const QString &key) {
+        return !checks::isListedKey(secret.plainKeys, key, secret.place.location.effectiveRef,
+                                    key == api::keyOfPlainSecret);
+    };
+    if (plainKeys.removeIf(isUnlisted) > 0)
+        storage::requests::setPlainKeys(tx, job.requestId.value(), plainKeys);
+}
+
+/// Applies today's plain keys to the jobs, and asks for their values. An inspection must then read
+/// a known version again, unless the server has them all.
+void applyPlainKeys(Transaction &tx, const PlainSettings &plainSettings,
+                    std::vector<api::Job> &jobs, const std::vector<storage::ClaimFacts> &allFacts)
 {
     QSet<QUuid> secretIds;
-    for (const api::Job &job : jobs) {
-        if (job.secretId)
+    for (const auto &[job, facts] : std::views::zip(jobs, allFacts)) {
+        if (job.secretId && (facts.mayHavePlainKeys || !facts.plainKeys.isEmpty()))
             secretIds.insert(*job.secretId);
     }
     const auto secrets = plainSettings.load(tx, secretIds);
-    for (api::Job &job : jobs) {
+    for (auto &&[job, facts] : std::views::zip(jobs, allFacts)) {
         const domain::CurrentValues secret = secrets.value(job.secretId.value_or(QUuid()));
+        hideUnlistedKeys(tx, job, facts.plainKeys, secret);
         if (secret.plainKeys.isEmpty() || job.payload.contains("order"_L1))
             continue;
         job.payload.insert("plain_keys"_L1, QJsonArray::fromStringList(secret.plainKeys));
@@ -89,8 +106,8 @@ MaybeAudited<std::vector<NewClaim>> claimJobs(Transaction &tx, const storage::Cl
 {
     std::vector<api::Job> jobs = storage::jobs::claim(tx, claimer);
     const auto allFacts = storage::newer_values::findForClaims(tx, jobs);
-    if (plainSettings && std::ranges::any_of(allFacts, &storage::ClaimFacts::mayHavePlainKeys))
-        addPlainKeysToPayloads(tx, *plainSettings, jobs);
+    if (plainSettings)
+        applyPlainKeys(tx, *plainSettings, jobs, allFacts);
     QHash<QUuid, bool> isSetChanged;
     MaybeAudited<std::vector<NewClaim>> claimed;
     for (auto &&[job, facts] : std::views::zip(jobs, allFacts)) {

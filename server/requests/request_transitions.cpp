@@ -56,6 +56,13 @@ void requests::setSignatures(Transaction &tx, const QUuid &id, const QStringList
     tx.execute(set, {jsonText(signatures), id});
 }
 
+void requests::setPlainKeys(Transaction &tx, const QUuid &id, const QStringList &keys)
+{
+    static const QString set = u"UPDATE access_requests SET plain_keys = ?::jsonb WHERE id = ?"_s;
+
+    tx.execute(set, {jsonText(keys), id});
+}
+
 void requests::setReceipt(Transaction &tx, const QUuid &id, const QString &receipt)
 {
     static const QString set =

@@ -34,6 +34,7 @@ namespace requests {
                               domain::RequestStatus to, const TransitionFields &fields = {});
 
 void setSignatures(Transaction &tx, const QUuid &id, const QStringList &signatures);
+void setPlainKeys(Transaction &tx, const QUuid &id, const QStringList &keys);
 /// Stores the agent's receipt. Does nothing for a request without a signed order.
 void setReceipt(Transaction &tx, const QUuid &id, const QString &receipt);
 

@@ -82,6 +82,7 @@ ClaimFacts claimFactsFrom(const Row &row, const api::Job &job)
         .mayHavePlainKeys = row.flag("has_plain_keys"_L1)};
     if (!job.requestId)
         return facts;
+    facts.plainKeys = row.textList("plain_keys"_L1);
     facts.base.keys = row.textList("target_keys"_L1);
     facts.base.submittedAt = row.time("created_at"_L1);
     const QJsonObject kept = row.jsonObject("kept_since"_L1);
@@ -144,7 +145,7 @@ std::vector<ClaimFacts> newer_values::findForClaims(Transaction &tx, std::span<c
                    (SELECT max(n.finished_at) FROM access_requests n
                     WHERE n.secret_id = s.id AND n.status = 'executed' AND n.finished_at > now() - :lag * interval '1 second'
                       AND n.version_after = s.version) AS written_at,
-                   r.target_keys, r.created_at, r.kept_since, CASE WHEN r.type = 'patch' THEN r.set_id END AS set_id, %1
+                   r.target_keys, r.plain_keys, r.created_at, r.kept_since, CASE WHEN r.type = 'patch' THEN r.set_id END AS set_id, %1
             FROM (SELECT sb_secret_id(job.secret) AS id, sb_same_secrets(job.secret) AS same_ids OFFSET 0) AS wanted
             JOIN secrets s ON s.id = wanted.id
             LEFT JOIN access_requests r ON r.id = job.request OFFSET 0) AS facts)"_s.arg(

@@ -19,6 +19,8 @@ struct ClaimFacts
     std::optional<QUuid> setId = {};
     /// False if no workflow lists a plain key.
     bool mayHavePlainKeys = false;
+    /// The plain keys of the job's request.
+    QStringList plainKeys = {};
 };
 
 /// The keys that someone else has changed since a person last revealed or changed them.

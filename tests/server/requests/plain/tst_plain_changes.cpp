@@ -365,6 +365,23 @@ private Q_SLOTS:
         QCOMPARE(ofConcerns(confirmation, u"code"_s, u"stops_scripts"_s), QStringList{exposure});
     }
 
+    void undoWarnsOfKeyThatWasHiddenAtTheWrite()
+    {
+        for (const QStringList &stillListed : {QStringList(), QStringList{url}}) {
+            const QJsonObject values{{timeout, u"1"_s}, {url, u"a"_s}};
+            const QString id = m_broker->submitApproved(
+                patch(u"dev/relisted%1"_s.arg(stillListed.size()), values));
+            list(stillListed);
+            m_agent->write(m_agent->claim(u"patch"_s), reportOf(1, values), reportOf(2, values));
+            list({timeout, url});
+
+            const QString text = undoPreview(id)[u"exposure_text"].toString();
+            QVERIFY(text.contains(timeout));
+            QCOMPARE(text.contains(url), stillListed.isEmpty());
+            QVERIFY(warnsOfExposure(m_broker->request(undo(id))));
+        }
+    }
+
     void restoreWarnsOfKeysListedSinceDeletion()
     {
         m_agent->discover({{u"dev/gone"_s, 7}});
