@@ -32,6 +32,8 @@ struct CurrentValues
     /// When an agent started the job that last read or confirmed the keys and values, or found the
     /// secret absent. By the database's clock.
     std::optional<core::Timestamp> readAt = {};
+    /// True if `readAt` is less than a minute ago.
+    bool isRecent = false;
     /// True while waiting for an agent to inspect the secret.
     bool isRefreshing = false;
 

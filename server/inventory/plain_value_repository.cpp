@@ -14,6 +14,7 @@ QHash<QUuid, StoredValues> plain_values::find(Transaction &tx, const QSet<QUuid>
                                       uR"(,
                s.version, s.form, s.json_error, s.key_names, s.keys_read_at, s.plain_values,
                s.missing_at IS NOT NULL AS is_absent, sb_is_unreadable(s) AS is_unreadable,
+               (s.keys_read_at > now() - interval '1 minute') IS TRUE AS is_recent,
                EXISTS (SELECT FROM sync_jobs j
                        WHERE %1 AND j.finished_at IS NULL AND j.created_at > now() - interval '10 minutes') AS is_refreshing
         FROM unnest((SELECT ?::uuid[])) AS wanted (id) JOIN secrets s ON s.id = (SELECT sb_secret_id(wanted.id)))"_s
@@ -28,6 +29,7 @@ QHash<QUuid, StoredValues> plain_values::find(Transaction &tx, const QSet<QUuid>
                                         .isAbsent = row.flag("is_absent"_L1),
                                         .isOneValue = form == "text"_L1 || form == "binary"_L1,
                                         .readAt = row.optionalTime("keys_read_at"_L1),
+                                        .isRecent = row.flag("is_recent"_L1),
                                         .isRefreshing = row.flag("is_refreshing"_L1)},
                             .sealed = row.bytes("plain_values"_L1),
                             .mayShowValues = (form == "keys"_L1 || form == "text"_L1) &&

@@ -19,6 +19,8 @@ struct PlainRows
     std::vector<api::KeyChange> keys = {};
     /// The keys whose current values are unknown.
     QStringList unknownKeys = {};
+    /// True if a current value is unknown, or hasn't been read recently.
+    bool needsRefresh = false;
     /// True while an agent is reading those values.
     bool isRefreshing = false;
     /// A keyed fingerprint of the rows. Empty if the change has no plain keys.

@@ -1,5 +1,6 @@
 #include "server/requests/confirm/decision_service.h"
 
+#include "server/inventory/automatic_discovery.h"
 #include "server/platform/common/not_found.h"
 #include "server/projects/project_repository.h"
 #include "server/projects/project_rules.h"
@@ -10,6 +11,7 @@
 #include "server/requests/decide/newer_value_repository.h"
 #include "server/requests/decide/similar_requests.h"
 #include "server/requests/key_rules.h"
+#include "server/requests/plain/plain_change_rules.h"
 #include "server/requests/request_permissions.h"
 #include "server/requests/request_visibility.h"
 #include "server/requests/sets/set_repository.h"
@@ -210,6 +212,26 @@ void addUndoneRequesters(Transaction &tx, const domain::Caller &caller, Decision
     }
 }
 
+/// Asks for the keys and plain values that the caller needs to decide. Returns whether an agent was
+/// asked. Errors are ignored, so that the voter still gets the preview.
+bool askAgentsAbout(const DecisionFacts &facts, const domain::CallContext &call,
+                    const UnitOfWork &unitOfWork, const RequestQuery &query)
+{
+    bool hasAsked = false;
+    QSet<QUuid> lackingValues;
+    for (const Candidate &one : facts.decidable()) {
+        if (domain::lacksValuesToDecide(one.request))
+            lackingValues.insert(one.request.secretId.value());
+        else if (!one.request.set)
+            hasAsked |= query.askForKeys(call, one.request);
+    }
+    const auto ask = [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
+        const auto events = askForRecentValues(tx, call.actor, lackingValues);
+        return MaybeAudited<bool>{.value = !events.empty(), .events = events};
+    };
+    return (!lackingValues.isEmpty() && unitOfWork.write(call, ask).value_or(false)) || hasAsked;
+}
+
 /// Says which of several requests was refused.
 core::Error withRequest(core::Error error, const api::DecisionInput &input,
                         const AccessRequest &request)
@@ -306,11 +328,7 @@ Result<api::DecisionPreview> DecisionService::preview(const domain::CallContext 
     auto facts = m_unitOfWork.read(read);
     if (!facts)
         return failure(facts);
-    bool hasAsked = false;
-    for (const Candidate &one : facts->decidable())
-        hasAsked |=
-            !facts->endsRequests() && !one.request.set && m_query.askForKeys(call, one.request);
-    if (hasAsked)
+    if (!facts->endsRequests() && askAgentsAbout(*facts, call, m_unitOfWork, m_query))
         facts = m_unitOfWork.read(read);
     if (!facts)
         return failure(facts);

@@ -76,7 +76,7 @@ QString textAfter(const AccessRequest &change, const api::KeyChange &row)
 
 /// Completes a row whose values are filled in. `state` is unset if the caller may not know it.
 void describeValues(api::KeyChange &row, const AccessRequest &change,
-                    std::optional<api::ComparedState> state)
+                    std::optional<api::ComparedState> state, bool isRecent)
 {
     if (row.after)
         row.after->type = typeAfter(change, row);
@@ -87,7 +87,8 @@ void describeValues(api::KeyChange &row, const AccessRequest &change,
     }
     const bool mayChangeFirst = change.warnings.contains("other_request_waits"_L1) &&
                                 (row.before || *state == api::ComparedState::Missing);
-    row.isUnchanged = row.after && row.before == row.after && !mayChangeFirst;
+    // An old value may since have been changed directly in the store.
+    row.isUnchanged = row.after && row.before == row.after && !mayChangeFirst && isRecent;
     const QString before =
         row.before ? plainValueText(*row.before, row.after) : api::toName(*state);
     row.valueText =
@@ -209,17 +210,19 @@ PlainRows plainRowsOf(const Caller &caller, const AccessRequest &change,
             rows.unknownKeys.append(key);
         else if (!row.before && !row.after)
             continue;
-        describeValues(row, change, state);
+        describeValues(row, change, state, current.isRecent);
         rows.keys.push_back(std::move(row));
     }
-    rows.isRefreshing = !rows.unknownKeys.isEmpty() && current.isRefreshing;
+    rows.needsRefresh =
+        !rows.unknownKeys.isEmpty() || (showsBefore && !rows.keys.empty() && !current.isRecent);
+    rows.isRefreshing = rows.needsRefresh && current.isRefreshing;
     return rows;
 }
 
 bool lacksValuesToDecide(const AccessRequest &change)
 {
     return (change.mayDecide || change.mayUseEmergency.value_or(false)) &&
-           change.maySeeSecret.value_or(false) && !change.plainRows.unknownKeys.isEmpty() &&
+           change.maySeeSecret.value_or(false) && change.plainRows.needsRefresh &&
            !change.plainRows.isRefreshing;
 }
 

@@ -40,7 +40,7 @@ plainCopyOf(const api::AccessRequest &change, const QString &key, const core::Se
                                     const QHash<QString, api::PlainValue> &newValues);
 
 /// Whether the caller can decide the change and may list its secret, but a current value is unknown
-/// and no agent is reading it.
+/// or old, and no agent is reading it.
 [[nodiscard]] bool lacksValuesToDecide(const AccessRequest &change);
 
 /// Merges the change's `plainRows` into its `keyChanges`.

@@ -166,8 +166,13 @@ QHash<QUuid, PlainChanges::NewValues> PlainChanges::openCopies(Transaction &tx,
 QByteArray PlainChanges::digestOf(const domain::PlainRows &rows) const
 {
     QStringList lines;
-    for (const api::KeyChange &row : rows.keys)
-        lines << row.keyName << row.valueText;
+    for (const api::KeyChange &row : rows.keys) {
+        // The text for two equal values depends on when the current one was read, which isn't news.
+        const bool areEqual = row.after && row.before == row.after;
+        lines << row.keyName
+              << (areEqual ? QString(u"same "_s + domain::plainValueText(*row.after))
+                           : row.valueText);
+    }
     return m_key->ofShownValues(lines.join(u'\n'));
 }
 

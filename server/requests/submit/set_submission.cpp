@@ -1,6 +1,7 @@
 #include "server/requests/submit/set_submission.h"
 
 #include "server/agents/store_link_repository.h"
+#include "server/inventory/automatic_discovery.h"
 #include "server/requests/sets/set_rules.h"
 #include "server/requests/submit/request_preview.h"
 #include "server/requests/submit/request_values.h"
@@ -225,12 +226,18 @@ SetSubmission::store(Transaction &tx, const domain::Caller &caller,
             return failure(stored);
         events.append_range(*stored);
     }
+    QSet<QUuid> withPlainKeys;
     for (const std::size_t at : lockOrderOf(members)) {
-        if (members[at].found.wasSeen && isReadOfWholeValue(draftOfMember(members[at].submission)))
+        const Staged &member = members[at];
+        if ((member.found.wasSeen && isReadOfWholeValue(draftOfMember(member.submission))) ||
+            !isWorthInspecting(caller, requests[at], member.found))
             continue;
-        if (auto asked = askForKeysIfUseful(tx, caller, requests[at], members[at].found))
+        if (!requests[at].plainKeys.isEmpty())
+            withPlainKeys.insert(requests[at].secretId.value());
+        else if (auto asked = askForKeys(tx, caller, requests[at].secretId.value()))
             events.push_back(std::move(*asked));
     }
+    events.append_range(askForRecentValues(tx, caller, withPlainKeys));
     // Reads are approved one by one, but approving any change releases its whole set, or nothing.
     const std::size_t toApprove = requests.front().isPatch() ? 1 : requests.size();
     for (const AccessRequest &request : std::span(requests).first(toApprove))

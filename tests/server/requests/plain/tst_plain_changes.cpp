@@ -3,6 +3,7 @@
 #include "tests/server/requests/confirm/decision_broker.h"
 #include "tests/support/broker/metric_value.h"
 
+#include <QScopeGuard>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -227,6 +228,64 @@ private Q_SLOTS:
 
         m_agent->complete(m_agent->claim(), {{u"secret"_s, reportOf(2, {{timeout, 3000}})}});
         QCOMPARE(rows(id), QStringList{u"TIMEOUT 3000 (unchanged)"_s});
+    }
+
+    void oldValueIsReadAgainBeforeItIsFolded()
+    {
+        const QJsonObject values{{timeout, 3000}, {url, u"a"_s}};
+        write(u"dev/old"_s, 2, values);
+        const QString id = submit(u"dev/old"_s, {{timeout, u"3000"_s}, {url, u"b"_s}});
+        const auto age = [&] {
+            m_broker->sql("DELETE FROM sync_jobs WHERE is_automatic; UPDATE secrets SET "
+                          "keys_read_at = keys_read_at - interval '61 seconds'");
+        };
+        const QStringList folded{u"TIMEOUT 3000 (unchanged)"_s, u"URL a → b"_s};
+        const QStringList unfolded{u"TIMEOUT 3000 → 3000"_s, u"URL a → b"_s};
+        const QJsonObject first = m_broker->preview({id});
+        const auto expect = [&](const QStringList &expected, bool isRefreshing) {
+            const QJsonObject preview = m_broker->preview({id}, seeing(first));
+            QCOMPARE(rowsOf(preview[u"items"][0][u"request"]), expected);
+            QCOMPARE(preview[u"is_refreshing"].toBool(), isRefreshing);
+            QCOMPARE(preview[u"update_text"].toString(), QString());
+        };
+
+        age();
+        expect(unfolded, true);
+        m_agent->complete(m_agent->claim(), {{u"secret"_s, reportOf(2, values)}});
+        expect(folded, false);
+
+        // A lookup without a result isn't repeated, or clients would poll forever.
+        age();
+        expect(unfolded, true);
+        m_agent->complete(m_agent->claim());
+        expect(unfolded, false);
+        QCOMPARE(m_broker->decide(u"approve"_s, {id}, approver, seeing(first)).status, 200);
+        m_agent->write(m_agent->claim(u"patch"_s), reportOf(2, values), reportOf(3, values));
+    }
+
+    void setTakesOneLookup()
+    {
+        const auto leaveOneLookup = [&] {
+            m_broker->sql("DELETE FROM sync_jobs WHERE is_automatic; INSERT INTO call_rates "
+                          "(subject, full_again_at) SELECT 'inspect:' || id, now() + interval '59 "
+                          "seconds' FROM users ON CONFLICT (subject) DO UPDATE SET full_again_at = "
+                          "excluded.full_again_at");
+        };
+        const auto reset = qScopeGuard(
+            [&] { m_broker->sql("DELETE FROM call_rates WHERE subject ^@ 'inspect:'"); });
+        constexpr int size = 8;
+        QJsonArray members;
+        for (int at = 0; at < size; ++at)
+            members.append(patch(u"dev/lookup/%1"_s.arg(at), {{timeout, u"1"_s}}));
+
+        leaveOneLookup();
+        const QString setId = m_broker->submitMembers(members).first();
+        QCOMPARE(m_broker->count("sync_jobs WHERE is_automatic"), size);
+
+        leaveOneLookup();
+        const QJsonObject preview = m_broker->preview({setId}, {{u"include"_s, u"set"_s}});
+        QCOMPARE(m_broker->count("sync_jobs WHERE is_automatic"), size);
+        QVERIFY(preview[u"is_refreshing"].toBool());
     }
 
     void competingChangeMakesCurrentValueUncertain()
