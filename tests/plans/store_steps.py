@@ -6,11 +6,11 @@ import os
 import secrets
 import urllib.parse
 
-from company_rows import MOUNT
+from company_rows import KEYS, MOUNT
 from harness import ProgramError
 from harness.crypto import AESGCM
 from large_company import ABILITIES
-from request_steps import in_base64
+from request_steps import in_base64, sets, texts_and_corrections
 from stage import at_scale, once, repeated
 
 
@@ -59,6 +59,16 @@ def comparisons(stage):
         started = stage.api("POST comparisons", sides)
         stage.api("GET comparisons?" + urllib.parse.urlencode(sides | started))
     stage.finish_jobs(team.agent)
+
+
+@at_scale
+def plain_settings(stage):
+    """These steps run other statements while a key is listed."""
+    stage.sql(f"UPDATE workflow_definitions SET plain_keys = jsonb_build_array('{KEYS[0]}')")
+    for step in (texts_and_corrections, sets, comparisons):
+        step(stage)
+    stage.api(f"GET secrets/{stage.team.secrets['prod'][0].id}/details")
+    stage.sql("UPDATE workflow_definitions SET plain_keys = '[]'")
 
 
 @at_scale
