@@ -137,7 +137,6 @@ void SecretDetail::follow(const QUuid &id)
     if (std::exchange(m_id, id) == id)
         return;
     m_ticked.clear();
-    m_withoutPlainKeys.clear();
     m_showsAllRequests = false;
     m_lookedUp.reset();
     m_keysPause.stop();
@@ -168,20 +167,14 @@ Loaded<SecretDetails> SecretDetail::loadDetails(const QUuid &id)
             if (!m_lookedUp || m_lookedUp->contains(id))
                 return inventory.details(id, context, done);
             m_lookedUp->insert(id);
-            if (m_withoutPlainKeys.contains(id))
-                return inventory.refresh(id, context, done);
             // Only a response to GET has plain values.
             inventory.refresh(id, context, [&inventory, id, context, done](const auto &response) {
-                if (response)
+                if (response && response->hasPlainKeys)
                     inventory.details(id, context, done);
                 else
                     done(response);
             });
         });
-    if (details && !hasPlainKeys(*details))
-        m_withoutPlainKeys.insert(id);
-    else
-        m_withoutPlainKeys.remove(id);
     if (details && details->isRefreshing && !m_keysPause.isActive())
         m_keysPause.start(keysPause);
     return details;

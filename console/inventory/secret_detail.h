@@ -84,8 +84,6 @@ private:
     api::SecretDetails m_secret;
     /// The siblings that the Keys card shows.
     std::vector<api::SecretDetails> m_siblings;
-    /// The secrets whose latest details had no plain keys.
-    QSet<QUuid> m_withoutPlainKeys;
     QStringList m_ticked;
     bool m_showsAllRequests = false;
     /// The secrets whose agents have already been asked for keys. Only set after `lookUpKeys`.
