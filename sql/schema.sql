@@ -166,6 +166,7 @@ CREATE TABLE access_requests (
     overtaken_by uuid,
     value_types jsonb DEFAULT '{}'::jsonb NOT NULL,
     shares_reason boolean DEFAULT false NOT NULL,
+    plain_keys jsonb DEFAULT '[]'::jsonb NOT NULL,
     CONSTRAINT access_requests_generated_values_check CHECK ((jsonb_typeof(generated_values) = 'object'::text)),
     CONSTRAINT access_requests_status_check CHECK ((status = ANY (ARRAY['pending'::text, 'approved'::text, 'rejected'::text, 'cancelled'::text, 'executed'::text, 'failed'::text, 'expired'::text]))),
     CONSTRAINT access_requests_target_keys_check CHECK ((jsonb_typeof(target_keys) = 'array'::text)),
@@ -239,6 +240,15 @@ CREATE FUNCTION sb_clear_check_result() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ BEGIN
     NEW.check_result := NULL;
+    RETURN NEW;
+END $$;
+
+-- Deletes the plain copy of a value together with the value, whichever statement or server version deletes the value.
+-- Last changed in 0146_new_plain_values.sql.
+CREATE FUNCTION sb_clear_plain_value() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$ BEGIN
+    NEW.plain_value := NULL;
     RETURN NEW;
 END $$;
 
@@ -332,6 +342,8 @@ CREATE TABLE secrets (
     json_error text,
     changed_in_store_at timestamp with time zone,
     unreadable_version text,
+    plain_values bytea,
+    keys_read_at timestamp with time zone,
     CONSTRAINT secrets_form_check CHECK ((form = ANY (ARRAY['keys'::text, 'text'::text, 'binary'::text]))),
     CONSTRAINT secrets_status_check CHECK ((status = ANY (ARRAY['present'::text, 'missing'::text, 'unknown'::text])))
 );
@@ -2607,6 +2619,7 @@ CREATE TABLE secret_wraps (
     is_binary boolean DEFAULT false NOT NULL,
     check_result bytea,
     value_type text,
+    plain_value bytea,
     CONSTRAINT secret_wraps_algorithm_check CHECK ((algorithm = 'AES-256-GCM'::text)),
     CONSTRAINT secret_wraps_byte_length_check CHECK ((byte_length >= 0)),
     CONSTRAINT secret_wraps_check CHECK (((encrypted_value IS NULL) = (shredded_at IS NOT NULL))),
@@ -2956,6 +2969,7 @@ CREATE TABLE workflow_definitions (
     justification_pattern text DEFAULT ''::text NOT NULL,
     justification_hint text DEFAULT ''::text NOT NULL,
     awaits_mail_server boolean DEFAULT false NOT NULL,
+    plain_keys jsonb DEFAULT '[]'::jsonb NOT NULL,
     CONSTRAINT workflow_definitions_check CHECK (((jsonb_array_length(further_groups) <= 2) AND ((min_approvers > 0) OR (further_groups = '[]'::jsonb)))),
     CONSTRAINT workflow_definitions_fresh_login_seconds_check CHECK ((fresh_login_seconds >= 0)),
     CONSTRAINT workflow_definitions_max_access_seconds_check CHECK ((max_access_seconds >= 0)),
@@ -3439,6 +3453,8 @@ CREATE UNIQUE INDEX secrets_place ON secrets USING btree (cluster_name, provider
 
 CREATE INDEX secrets_present_by_store ON secrets USING btree (store_id) WHERE (status = 'present'::text);
 
+CREATE INDEX secrets_with_plain_values ON secrets USING btree (id) WHERE (plain_values IS NOT NULL);
+
 CREATE INDEX secrets_without_mount ON secrets USING btree (provider_type, cluster_name, store_id) INCLUDE (secret_ref) WHERE ((kv_mount IS NULL) AND (merged_into IS NULL));
 
 CREATE INDEX security_keys_of_secret ON security_keys USING btree (totp_secret_id);
@@ -3511,6 +3527,8 @@ CREATE INDEX workflow_definitions_by_role ON workflow_definitions USING btree (a
 
 CREATE UNIQUE INDEX workflow_definitions_one_default ON workflow_definitions USING btree (is_default) WHERE is_default;
 
+CREATE INDEX workflow_definitions_with_plain_keys ON workflow_definitions USING btree (id) WHERE (plain_keys <> '[]'::jsonb);
+
 CREATE TRIGGER access_requests_further_look BEFORE UPDATE OF status ON access_requests FOR EACH ROW WHEN (((new.access_request_id IS NOT NULL) AND (old.status = 'pending'::text) AND (new.status = 'approved'::text))) EXECUTE FUNCTION sb_guard_further_look();
 
 CREATE TRIGGER access_requests_notify_change AFTER UPDATE OF status ON access_requests FOR EACH ROW WHEN (((new.notification_channels <> '[]'::jsonb) AND (old.status <> new.status) AND (new.status = ANY (ARRAY['approved'::text, 'rejected'::text, 'executed'::text, 'failed'::text, 'expired'::text])))) EXECUTE FUNCTION sb_notify_of_request();
@@ -3564,6 +3582,8 @@ CREATE TRIGGER scim_groups_touch BEFORE UPDATE ON scim_groups FOR EACH ROW EXECU
 CREATE TRIGGER scim_users_touch BEFORE UPDATE ON scim_users FOR EACH ROW EXECUTE FUNCTION sb_touch_updated_at();
 
 CREATE TRIGGER secret_wraps_clear_check_result BEFORE UPDATE ON secret_wraps FOR EACH ROW WHEN (((new.encrypted_value IS NULL) AND (new.check_result IS NOT NULL))) EXECUTE FUNCTION sb_clear_check_result();
+
+CREATE TRIGGER secret_wraps_clear_plain_value BEFORE UPDATE ON secret_wraps FOR EACH ROW WHEN (((new.encrypted_value IS NULL) AND (new.plain_value IS NOT NULL))) EXECUTE FUNCTION sb_clear_plain_value();
 
 CREATE TRIGGER secret_wraps_within_access BEFORE INSERT OR UPDATE OF expires_at, consumed_by_user ON secret_wraps FOR EACH ROW EXECUTE FUNCTION sb_keep_value_within_access();
 
