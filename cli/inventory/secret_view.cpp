@@ -211,7 +211,7 @@ int showSecret(Session &session, const QString &id)
         session.orStop(session.tryPost(contract::pathOf(routes::secretRefresh, {id}))).value;
     KeyPauses pauses{QDeadlineTimer(maxWaitForKeys)};
     // The response to the refresh never has plain values.
-    for (bool lacksValues = details[u"has_plain_keys"].toBool();
+    for (bool lacksValues = details[u"lists_plain_keys"].toBool();
          (details[u"is_refreshing"].toBool() && pauses.pause()) || lacksValues; lacksValues = false)
         details = session.get(contract::pathOf(routes::secretDetails, {id})).value;
     const auto secret = parsed<api::SecretDetails>(details.toObject());

@@ -169,7 +169,7 @@ Loaded<SecretDetails> SecretDetail::loadDetails(const QUuid &id)
             m_lookedUp->insert(id);
             // Only a response to GET has plain values.
             inventory.refresh(id, context, [&inventory, id, context, done](const auto &response) {
-                if (response && response->hasPlainKeys)
+                if (response && response->listsPlainKeys)
                     inventory.details(id, context, done);
                 else
                     done(response);

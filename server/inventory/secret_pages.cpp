@@ -187,16 +187,16 @@ Result<SecretDetails> detailsPageOf(Transaction &tx, const domain::Caller &calle
             details.deleteRequestId = deletion->requestId;
     }
     details.mayEdit = domain::holdsFor(caller, permissions::projectEdit, place);
-    details.hasPlainKeys = reads.workflow && !reads.workflow->plainKeys.isEmpty() &&
-                           domain::maySeeCurrentValues(caller, place);
+    details.listsPlainKeys = reads.workflow && !reads.workflow->plainKeys.isEmpty() &&
+                             domain::maySeeCurrentValues(caller, place);
     return details;
 }
 
 domain::CurrentValues valuesOnPage(Transaction &tx, const PlainSettings &plainSettings,
                                    const SecretDetails &page)
 {
-    return page.hasPlainKeys ? plainSettings.load(tx, {page.id}).value(page.id)
-                             : domain::CurrentValues();
+    return page.listsPlainKeys ? plainSettings.load(tx, {page.id}).value(page.id)
+                               : domain::CurrentValues();
 }
 
 } // namespace

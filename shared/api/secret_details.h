@@ -120,7 +120,7 @@ struct SecretDetails
     /// An agent has reported that the secret needs signed orders.
     bool isLocked = false;
     /// True if the secret has a list of plain keys, and the caller may see their values.
-    bool hasPlainKeys = false;
+    bool listsPlainKeys = false;
     bool mayRequest = false;
     /// The caller may set the due date, toggle `outsideChanges`, and acknowledge an outside change.
     bool mayEdit = false;
@@ -172,7 +172,7 @@ struct SecretDetails
                          field("change_approval_text", &S::changeApprovalText).readable(),
                          field("read_approval_text", &S::readApprovalText).readable(),
                          field("is_locked", &S::isLocked).readable(),
-                         field("has_plain_keys", &S::hasPlainKeys).readableIfSet(),
+                         field("lists_plain_keys", &S::listsPlainKeys).readableIfSet(),
                          field("may_request", &S::mayRequest).readable(),
                          field("may_edit", &S::mayEdit).readable(),
                          field("url", &S::url).readableIfSet()};
@@ -319,8 +319,8 @@ struct RequestPreview
     QStringList outdatedKeys = {};
     /// Explains `outdatedKeys`, if there are any. Contains a time placeholder.
     QString outdatedText = {};
-    /// See SecretDetails::hasPlainKeys.
-    bool hasPlainKeys = false;
+    /// See SecretDetails::listsPlainKeys.
+    bool listsPlainKeys = false;
     /// The draft's keys that are plain. For a draft without keys, those among `secretKeys`.
     QStringList plainKeys = {};
     /// Says who can see the values of `plainKeys`, if there are any.
@@ -351,7 +351,7 @@ struct RequestPreview
                          field("key_changes", &P::keyChanges).readable(),
                          field("outdated_keys", &P::outdatedKeys).readableIfSet(),
                          field("outdated_text", &P::outdatedText).readableIfSet(),
-                         field("has_plain_keys", &P::hasPlainKeys).readableIfSet(),
+                         field("lists_plain_keys", &P::listsPlainKeys).readableIfSet(),
                          field("plain_keys", &P::plainKeys).readableIfSet(),
                          field("plain_text", &P::plainText).readableIfSet(),
                          field("warnings", &P::warnings).readable(),

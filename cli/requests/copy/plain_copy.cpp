@@ -147,7 +147,7 @@ std::optional<SourceValues> currentValuesOf(Session &session, const Invocation &
 {
     const bool isKnownAsPlain = isPlainOnBothSides(copy);
     const bool mayBePlain = copy.foundKeys.isEmpty() && copy.source.preview.secretId &&
-                            copy.destination.preview.hasPlainKeys;
+                            copy.destination.preview.listsPlainKeys;
     if (given.has(copyRequest) || !(isKnownAsPlain || mayBePlain))
         return std::nullopt;
     const auto comparison = compareSides(session, {copy}, secretsOf(copy));
@@ -214,7 +214,7 @@ bool areSameValues(const SourceValues &some, const SourceValues &others)
 /// Returns whether a whole JSON object is copied to where some of its keys may be plain.
 bool mayExposeInnerKeys(const Copy &copy)
 {
-    return copy.destination.preview.hasPlainKeys && copy.source.preview.secretForm == u"keys" &&
+    return copy.destination.preview.listsPlainKeys && copy.source.preview.secretForm == u"keys" &&
            copy.sourceForm() == CopyForm::Whole && copy.destinationForm() == CopyForm::Whole;
 }
 

@@ -138,7 +138,7 @@ void addPlainKeys(const QStringList &listed, const api::RequestDraft &draft,
         if (checks::isListedKey(listed, key, secretRef, isOneValue))
             preview.plainKeys.append(key);
     }
-    preview.hasPlainKeys = !listed.isEmpty();
+    preview.listsPlainKeys = !listed.isEmpty();
     preview.plainText = domain::plainKeysText(preview.plainKeys);
 }
 
