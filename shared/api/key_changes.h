@@ -44,8 +44,9 @@ struct KeyChange
     /// What to show instead of the state, such as `3000 → 5000`. Never shorten it in a
     /// confirmation.
     QString valueText = {};
-    /// True if the key keeps its value. The summary names such keys, so they need no row.
-    bool isUnchanged = false;
+    /// True if the key keeps its value, and otherwise unset. The summary names such keys, so they
+    /// need no row.
+    std::optional<bool> isUnchanged = {};
 
     bool operator==(const KeyChange &) const = default;
 

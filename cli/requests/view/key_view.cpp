@@ -99,7 +99,7 @@ QStringList keyAndSummaryLines(const api::AccessRequest &request)
         }
         remarks.removeAll(QString());
         // The summary names the unchanged keys.
-        if (!hasValues || !key.isUnchanged || !remarks.isEmpty())
+        if (!hasValues || !key.isUnchanged.has_value() || !remarks.isEmpty())
             rows.push_back({key.keyName, state, remarks.join(u"; "_s)});
     }
     // The values are checked even if nothing is known about the secret's keys.

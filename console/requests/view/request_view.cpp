@@ -86,7 +86,7 @@ api::KeyChanges trustedKeyChangesOf(const AccessRequest &request)
         return changes;
     for (api::KeyChange &key : changes.keys) {
         key.valueText.clear();
-        key.isUnchanged = false;
+        key.isUnchanged.reset();
     }
     return changes;
 }
@@ -246,7 +246,7 @@ std::vector<CardLine> linesOfKeys(const AccessRequest &request)
     // The server's summary names the unchanged keys.
     keys.removeIf([&](const QString &key) {
         const api::KeyChange *change = known.value(key);
-        return change && change->isUnchanged && findingsOf(request, key).text.isEmpty();
+        return change && change->isUnchanged.has_value() && findingsOf(request, key).text.isEmpty();
     });
     const auto rank = [&](const QString &key) {
         const api::KeyChange *change = known.value(key);

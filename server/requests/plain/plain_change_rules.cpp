@@ -88,11 +88,12 @@ void describeValues(api::KeyChange &row, const AccessRequest &change,
     const bool mayChangeFirst = change.warnings.contains("other_request_waits"_L1) &&
                                 (row.before || *state == api::ComparedState::Missing);
     // An old value may since have been changed directly in the store.
-    row.isUnchanged = row.after && row.before == row.after && !mayChangeFirst && isRecent;
+    if (row.after && row.before == row.after && !mayChangeFirst && isRecent)
+        row.isUnchanged = true;
     const QString before =
         row.before ? plainValueText(*row.before, row.after) : api::toName(*state);
     row.valueText =
-        row.isUnchanged
+        row.isUnchanged.has_value()
             ? QString(after + u" (unchanged)"_s)
             : u"%1%2 → %3"_s.arg(before, mayChangeFirst ? u" (may change)"_s : QString(), after);
 }
@@ -102,7 +103,7 @@ QString summaryOfPlainRows(const PlainRows &rows)
     // Name every unchanged key, because clients show no row for them.
     QStringList unchanged;
     for (const api::KeyChange &row : rows.keys) {
-        if (row.isUnchanged)
+        if (row.isUnchanged.has_value())
             unchanged.append(core::quoted(row.keyName));
     }
     QStringList sentences;
