@@ -273,6 +273,12 @@ api::Comparison comparisonOf(const std::vector<SecretPair> &pairs, const QString
     else if (!pairs.empty() && !pairs.front().path.isEmpty())
         comparison.notes.append(u"Secrets created directly in a store since its last discovery "
                                 u"may not be included."_s);
+    const auto isListedOnce = [](const auto &row) {
+        return row.outcome == ComparisonOutcome::Hidden && row.left.isListed != row.right.isListed;
+    };
+    if (std::ranges::any_of(comparison.rows, isListedOnce))
+        comparison.notes.append(u"Some keys are only plain on one side. To compare them, ask an "
+                                u"administrator to list them for both."_s);
     const auto isListed = [](const auto &row) { return row.left.isListed || row.right.isListed; };
     if (comparison.isComplete && std::ranges::none_of(comparison.rows, isListed))
         comparison.notes.append(u"No values were compared. Either none of these keys is plain, or "

@@ -65,7 +65,9 @@ private:
 
     Result<ComparisonSide> secretNamed(const QString &text) const
     {
-        const auto secret = resolveSecretName(m_tx, m_caller, m_names, text);
+        auto secret = resolveSecretName(m_tx, m_caller, m_names, text);
+        if (!secret && secret.error().code == ErrorCode::ClusterAmbiguous)
+            secret.error().message += u" If it's a folder, end its name with a slash."_s;
         if (!secret)
             return failure(secret);
         const api::Location &location = secret->location;

@@ -100,6 +100,11 @@ void describeValues(api::KeyChange &row, const AccessRequest &change,
 
 QString summaryOfPlainRows(const PlainRows &rows)
 {
+    if (rows.keys.size() == 1 && rows.keys.front().keyName == api::keyOfPlainSecret) {
+        if (rows.keys.front().isUnchanged.has_value())
+            return u"The secret already has this value."_s;
+        return rows.unknownKeys.isEmpty() ? QString() : u"Its current value is unknown."_s;
+    }
     // Name every unchanged key, because clients show no row for them.
     QStringList unchanged;
     for (const api::KeyChange &row : rows.keys) {

@@ -80,6 +80,19 @@ private Q_SLOTS:
         QCOMPARE(titles(u"shop/db"_s, u"team//shop/db"_s), u"shop/db team//shop/db"_s);
     }
 
+    void noteSaysIfOnlyOneSideListsAKey()
+    {
+        const auto plain = secretIn(u"vault"_s, u"5000"_s, ValueType::Number);
+        auto hidden = plain;
+        hidden.current.plainKeys.clear();
+        hidden.current.values.clear();
+        const auto notesOf = [&](const domain::ComparedSecret &right) {
+            return domain::comparisonOf({{.left = plain, .right = right}}, {}).notes.join(u' ');
+        };
+        QVERIFY(notesOf(hidden).contains(u"only plain on one side"));
+        QCOMPARE(notesOf(plain), QString());
+    }
+
     void typesOnlyCountIfBothStoresHoldThem()
     {
         const QString port = u"5000"_s;
