@@ -120,6 +120,7 @@ std::vector<storage::Inspection> withoutLocked(Transaction &tx,
     if (std::ranges::none_of(inspections, &storage::Inspection::mayBeLocked))
         return inspections;
     std::vector<domain::ScopeTarget> places;
+    places.reserve(inspections.size());
     for (const storage::Inspection &inspection : inspections)
         places.push_back({.location = inspection.location, .storeId = inspection.storeId});
     const auto allLocks = storage::locks::listAtEach(tx, places);

@@ -99,9 +99,11 @@ std::vector<QStringList> plainKeysAt(Transaction &tx, std::vector<ScopeTarget> &
     auto [policies, workflows] = storage::workflows::listWithPoliciesForEach(tx, places);
     std::ranges::sort(policies, domain::ranksBefore);
     std::vector<const api::Policy *> ranked;
+    ranked.reserve(policies.size());
     for (const api::Policy &policy : policies)
         ranked.push_back(&policy);
     std::vector<QStringList> lists;
+    lists.reserve(places.size());
     for (const ScopeTarget &place : places)
         lists.push_back(domain::plainKeysUnder(
             domain::choosePolicy(ranked, workflows, place, api::RequestType::Read).workflow,

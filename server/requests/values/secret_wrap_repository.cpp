@@ -207,8 +207,10 @@ std::vector<domain::SecretWrap> wraps::listPlainValues(Transaction &tx,
         SELECT id, request_id, key_name, plain_value FROM secret_wraps
         WHERE request_id = ANY (?::uuid[]) AND plain_value IS NOT NULL)"_s;
 
+    const auto rows = tx.query(listCopies, {arrayOf(requestIds)});
     std::vector<domain::SecretWrap> wraps;
-    for (const auto rows = tx.query(listCopies, {arrayOf(requestIds)}); const Row &row : rows)
+    wraps.reserve(rows.size());
+    for (const Row &row : rows)
         wraps.push_back({.id = row.uuid("id"_L1),
                          .requestId = row.uuid("request_id"_L1),
                          .keyName = row.text("key_name"_L1),
