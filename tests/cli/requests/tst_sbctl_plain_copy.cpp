@@ -291,7 +291,7 @@ private Q_SLOTS:
         const auto restore = qScopeGuard([&] { setPermissions(R"(|| '["secret.list"]')"); });
         const int requests = m_site->requestCount();
         for (const QString &sides : {u"eu:web/staging/app eu:web/test/blind --key"_s,
-                                     u"params:/shop/staging/ params:/shop/blind/"_s})
+                                     u"params:/shop/staging/ params:/shop/blind/ --key"_s})
             VERIFY_MATCH(copy(sides + u" DB_PASSWORD --as OPTION_1"_s),
                          u"(?s)^6 .*will be plain.*Anyone who"_s);
         QCOMPARE(m_site->requestCount(), requests);
