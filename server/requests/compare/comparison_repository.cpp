@@ -84,6 +84,7 @@ std::vector<domain::SecretLookup> comparisons::findLookups(Transaction &tx,
                                                            const std::vector<ScopeTarget> &places,
                                                            core::Timestamp since)
 {
+    // Without OFFSET 0, PostgreSQL reads all recent jobs once for each secret (test_plans).
     static const QString listLookups = u"WITH p AS (SELECT * FROM"_s + comparedPlaces + uR"(),
         online AS MATERIALIZED (
             SELECT p.store, bool_or(jsonb_exists(a.abilities, 'inspect')) AS has_inspector
@@ -95,9 +96,11 @@ std::vector<domain::SecretLookup> comparisons::findLookups(Transaction &tx,
                            WHERE provider_type = p.type AND secret_ref = p.ref AND store_id = p.store
                              AND kv_mount IS NOT DISTINCT FROM p.mount AND merged_into IS NULL LIMIT 1) AS s ON true
         LEFT JOIN LATERAL (SELECT j.status,)"_s +
-                                       isPromisingJob + uR"(AS is_open FROM sync_jobs j
-                           WHERE )"_s + discovery_jobs::inspectsSecret.toString() +
-                                       uR"( AND j.created_at > sb_ts(:since) - interval '1 hour'
+                                       isPromisingJob + uR"(AS is_open
+                           FROM (SELECT * FROM sync_jobs j WHERE )"_s +
+                                       discovery_jobs::inspectsSecret.toString() +
+                                       uR"( OFFSET 0) AS j
+                           WHERE j.created_at > sb_ts(:since) - interval '1 hour'
                              AND (j.finished_at IS NULL OR coalesce(j.claimed_at, j.finished_at) >= sb_ts(:since))
                            ORDER BY is_open DESC, j.created_at DESC LIMIT 1) AS job ON true
         ORDER BY p.at)"_s;
