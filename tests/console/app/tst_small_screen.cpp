@@ -58,7 +58,9 @@ QStringList errorTextsOf(ConsoleFixture &fixture, QDialog &dialog)
         return faults;
     // A side column adds to the width, as far as the screen has room.
     const auto *side = dialog.findChild<QWidget *>(u"side"_s);
-    const int missing = console::scaled(560) + (side ? side->width() : 0) - dialog.width();
+    // A comparison shows two values side by side.
+    const int usual = dialog.objectName() == u"compareDialog" ? 800 : 560;
+    const int missing = console::scaled(usual) + (side ? side->width() : 0) - dialog.width();
     if (missing < 0 || missing > (side ? console::spacing::one : 0))
         faults.append(u"%1 is %2 pixels wide"_s.arg(name).arg(dialog.width()));
     for (const QLabel *label : dialog.findChildren<QLabel *>()) {
