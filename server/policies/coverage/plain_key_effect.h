@@ -43,7 +43,8 @@ private:
         [[nodiscard]] QString text() const;
     };
 
-    [[nodiscard]] QStringList idleListLines(const RuleSet &before, const RuleSet &after) const;
+    [[nodiscard]] std::map<QString, QStringList> idleKeys(const RuleSet &before,
+                                                          const RuleSet &after) const;
 
     /// Both are keyed by the plain keys.
     std::map<QStringList, Folders> m_shown;

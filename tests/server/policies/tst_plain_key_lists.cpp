@@ -73,6 +73,27 @@ private Q_SLOTS:
         QVERIFY(effect[u"plain_lines"][0].toString().contains(u"“unused” have no effect yet"));
     }
 
+    void keyNamedLikeASecretGetsOneWarningWhenItIsAdded()
+    {
+        const auto warningsOf = [this](const QString &workflow, const QStringList &keys) {
+            return test::textsOf(setKeys(workflow, keys).json()["effect"_L1]["plain_lines"_L1])
+                .filter(u"Warning"_s)
+                .join(u'\n');
+        };
+        QStringList keys =
+            u"API_URL BYPASS_CACHE KEY_PREFIX MAX_TOKENS HOTKEY DB_PASSWORD"_s.split(u' ');
+        QCOMPARE(warningsOf(standard, keys), u"Warning: “DB_PASSWORD” looks like a secret. Only "
+                                             u"make it plain if it isn't sensitive."_s);
+        keys += u"API_TOKEN SMTP_PASS client-secret signingKey"_s.split(u' ');
+        QCOMPARE(warningsOf(standard, keys),
+                 u"Warning: “API_TOKEN”, “SMTP_PASS”, “client-secret” and “signingKey” look like "
+                 u"secrets. Only make them plain if they aren't sensitive."_s);
+        QCOMPARE(warningsOf(standard, {}), QString());
+
+        m_shop->create(u"/workflows"_s, parsed(R"("name":"idle")"));
+        QVERIFY(warningsOf(u"idle"_s, {u"apikey"_s}).contains(u"“apikey” looks like a secret"));
+    }
+
     void protectionNeitherCopiesNorFollowsList()
     {
         VERIFY_STATUS(setKeys(standard, {u"A"_s}), 200);
