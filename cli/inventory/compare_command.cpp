@@ -6,7 +6,6 @@
 #include "cli/terminal/table.h"
 #include "cli/terminal/terminal_text.h"
 #include "cli/terminal/text_width.h"
-#include "shared/core/wording.h"
 
 #include <algorithm>
 
@@ -55,16 +54,16 @@ void printComparison(const api::Comparison &comparison, bool showsAll)
         (width ? print : printNote)(terminalSafe(comparison.summaryText));
 }
 
-/// A side without secrets may be a new environment, but it may also be a typo.
-void noteUnknownSide(Session &session, const api::ComparedSide &side)
+/// Follows the server's last note, which says that the side doesn't match any secret.
+void suggestOtherSide(Session &session, const api::ComparedSide &side)
 {
     if (side.isKnown)
         return;
     const QString suggestion = side.name.endsWith(u'/')
                                    ? nearFolderText(session, side.name.section(u':', -1))
                                    : nearSecretsText(session, side.name);
-    printNote(u"%1 doesn't match any known secret.%2"_s.arg(terminalSafe(core::quoted(side.name)),
-                                                            suggestion));
+    if (!suggestion.isEmpty())
+        printNote(suggestion.trimmed());
 }
 
 int runComparison(Session &session, const Invocation &given)
@@ -79,10 +78,10 @@ int runComparison(Session &session, const Invocation &given)
         (void)session.showObject(comparison.source, {});
     } else {
         printComparison(comparison, given.has(u"--all"_s));
-        noteUnknownSide(session, comparison.left);
-        noteUnknownSide(session, comparison.right);
         for (const QString &note : comparison.notes)
             printNote(terminalSafe(note));
+        suggestOtherSide(session, comparison.left);
+        suggestOtherSide(session, comparison.right);
     }
     if (comparison.hasDifference)
         return exit_codes::refused;

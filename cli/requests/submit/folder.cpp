@@ -74,12 +74,29 @@ client::ApiResult<api::ResolvedSecret> resolveIn(Session &session, api::NamePart
                            api::writeSecretName(parts));
 }
 
+QString exampleWithStore(const Folder &folder)
+{
+    return core::quoted(QString(u"STORE:"_s + folder.name.section(u':', -1)));
+}
+
+/// The server can't choose a store for a folder that none of them has, but a typo is more likely
+/// than a new folder.
+[[noreturn]] void stopAtUnknownFolder(Session &session, const Folder &folder)
+{
+    const QString suggestion = nearFolderText(session, folder.typed.path);
+    stop(terminalSafe(u"There are no known secrets in %1.%2 If it's new, start its name with the "
+                      u"store, as in %3."_s.arg(
+                          core::quoted(folder.name),
+                          suggestion.isEmpty() ? u" Check the folder's name."_s : suggestion,
+                          exampleWithStore(folder))),
+         exit_codes::refused);
+}
+
 [[noreturn]] void stopAtUnclearStore(const Folder &folder)
 {
     stop(terminalSafe(u"The folder %1 could be in more than one store. Start its name with the "
                       u"store, as in %2, or use “sbctl secrets” to find it."_s.arg(
-                          core::quoted(folder.name),
-                          core::quoted(QString(u"STORE:"_s + folder.name.section(u':', -1))))),
+                          core::quoted(folder.name), exampleWithStore(folder))),
          exit_codes::refused);
 }
 
@@ -91,8 +108,12 @@ api::ResolvedSecret sampleOf(Session &session, const Folder &folder)
     auto sample =
         resolveIn(session, folder.typed,
                   folder.secrets.empty() ? standInKey : folder.keyOf(folder.secrets.front()));
-    if (!sample && sample.error().error.code == core::ErrorCode::ClusterAmbiguous)
+    if (!sample && sample.error().error.code == core::ErrorCode::ClusterAmbiguous) {
+        if (folder.secrets.empty() &&
+            mayList(contract::routes::secrets, [&] { return session.me(); }))
+            stopAtUnknownFolder(session, folder);
         stopAtUnclearStore(folder);
+    }
     if (!sample && sample.error().error.code == core::ErrorCode::NotFound)
         stop(terminalSafe(u"The folder %1 does not exist, or you don't have permission to request "
                           u"or list its secrets."_s.arg(core::quoted(folder.name))),

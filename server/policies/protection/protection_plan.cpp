@@ -139,7 +139,13 @@ Result<ProtectedFolder> theOnlyFolder(const api::NameParts &parts, const RuleSet
     QStringList names;
     for (const ProtectedFolder &folder : folders)
         names.append(core::quoted(nameOfFolder(folder, rules)));
-    return invalidFolder(u"The store is ambiguous. Use %1."_s.arg(core::alternatives(names)),
+    const bool isUnknown = seesAll && std::ranges::none_of(folders, [&](const auto &folder) {
+                               return folderHasSecrets(folder, listed);
+                           });
+    return invalidFolder((isUnknown ? u"No store has any known secrets in this folder. Check its "
+                                      u"name. If it's new, use %1."_s
+                                    : u"The store is ambiguous. Use %1."_s)
+                             .arg(core::alternatives(names)),
                          ErrorCode::ClusterAmbiguous);
 }
 

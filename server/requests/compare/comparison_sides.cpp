@@ -136,9 +136,14 @@ private:
         const auto chosen = places.size() == 1 ? std::optional<std::size_t>(0)
                                                : domain::chooseStoreOfAnyType(candidates);
         if (!chosen)
-            return failure(ErrorCode::ClusterAmbiguous,
-                           u"The folder %1 could be in more than one store. Start its name with "
-                           u"the store, as in “STORE:PATH”."_s.arg(core::quoted(text)));
+            return failure(
+                ErrorCode::ClusterAmbiguous,
+                (std::ranges::all_of(folders, &QStringList::isEmpty, &storage::FolderContents::refs)
+                     ? u"There are no known secrets in %1. Check its name. If it's new, "
+                       u"start its name with the store, as in “STORE:PATH”."_s
+                     : u"The folder %1 could be in more than one store. Start its name "
+                       u"with the store, as in “STORE:PATH”."_s)
+                    .arg(core::quoted(text)));
         const auto &[refs, isDiscovered] = folders.at(*chosen);
         if (refs.size() > maxComparedSecrets)
             return tooManySecretsToCompare();

@@ -9,6 +9,7 @@
 #include "shared/api/provider_types.h"
 #include "shared/api/store_rules.h"
 #include "shared/core/uuid_text.h"
+#include "shared/core/wording.h"
 #include "shared/model/permission.h"
 
 #include <ranges>
@@ -179,6 +180,12 @@ api::Comparison comparisonFor(const ComparisonPlan &plan)
         .name = plan.left.name, .title = leftTitle, .isKnown = !plan.left.paths.isEmpty()};
     comparison.right = {
         .name = plan.right.name, .title = rightTitle, .isKnown = !plan.right.paths.isEmpty()};
+    // This may be a new environment, but it may also be a typo.
+    for (const api::ComparedSide *side : {&comparison.left, &comparison.right}) {
+        if (!side->isKnown)
+            comparison.notes.append(
+                u"%1 doesn't match any known secret."_s.arg(core::quoted(side->name)));
+    }
     return comparison;
 }
 

@@ -117,7 +117,9 @@ private:
                 .arg(core::quoted(m_text)));
     }
 
-    core::Failure ambiguousNameError(const std::vector<domain::Location> &readings) const
+    /// `isUnknown` means that none of the readings is a known secret, so a typo is likely.
+    core::Failure ambiguousNameError(const std::vector<domain::Location> &readings,
+                                     bool isUnknown = false) const
     {
         constexpr qsizetype maxNamed = 20;
         QStringList names;
@@ -126,8 +128,10 @@ private:
         names.removeDuplicates();
         names.sort();
         return failure(ErrorCode::ClusterAmbiguous,
-                       u"The secret name %1 is ambiguous. Use %2."_s.arg(
-                           core::quoted(m_text), core::alternatives(names.mid(0, maxNamed))));
+                       (isUnknown ? u"%1 doesn't match any known secret. Check the name. If it's "
+                                    u"new, use %2."_s
+                                  : u"The secret name %1 is ambiguous. Use %2."_s)
+                           .arg(core::quoted(m_text), core::alternatives(names.mid(0, maxNamed))));
     }
 
     /// Returns where the path would be in each of the stores. If the name has a mount, stores
@@ -246,7 +250,11 @@ private:
             return unknownSecret();
         if (const auto chosen = domain::chooseStoreOfAnyType(candidates))
             return resolvedIn(*usable[*chosen]);
-        return ambiguousNameError(readings);
+        // A caller who may not list a place must not learn whether the secret exists there.
+        return ambiguousNameError(readings, std::ranges::all_of(usable, [&](const auto *one) {
+                                      return mayList(one->place) &&
+                                             one->candidate.holding != domain::Holding::Has;
+                                  }));
     }
 
     api::ResolvedSecret resolvedAt(const domain::ScopeTarget &place) const

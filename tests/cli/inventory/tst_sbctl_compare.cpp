@@ -108,7 +108,8 @@ private Q_SLOTS:
     void newFolderHasItsPlainKeys()
     {
         const QString line = u"compare /web/staging/ /web/lvie/"_s;
-        VERIFY_MATCH(m_site->run(line), u"^1 .*any known secret. Did you mean “/web/live/”"_s);
+        VERIFY_MATCH(m_site->run(line),
+                     u"(?s)^1 .*any known secret.\n.*Did you mean “/web/live/”"_s);
         const QJsonValue right = run(line + u" -o json"_s).json()[u"rows"][0][u"right"];
         QCOMPARE(right[u"state"].toString(), u"missing"_s);
         QVERIFY(right[u"is_listed"].toBool());

@@ -178,7 +178,9 @@ private Q_SLOTS:
         row("change /shop/dev/ --generate A --ask-link B", "^2 .*someone else enters");
         row("change /shop/dev/ --generate A --generate B --due 2020-01-01", "^[12] ");
         row("change both-* --generate A --generate B", "^1 .*more than one store");
-        row("change unknown-* --generate A", "^1 .*more than one store");
+        row("change unknown-* --generate A", "^1 .*no known secrets.*as in “STORE:unknown-\\*”");
+        row("copy /shop/dev/ /shop/udno/ A", "^1 .*no known secrets.*Did you mean “/shop/undo/”");
+        row("copy /shop/dve/A /shop/undo/A", "^1 .*doesn't match any known secret.*new, use “");
         row("change files:app/ db api", "^2 .*one value per secret.*--secret NAME");
         row("change files:app/ --generate A", "^1 .*one value per secret.*--secret NAME");
         row("read /shop/dev/", "^1 .*is a folder");

@@ -347,6 +347,11 @@ private Q_SLOTS:
         QCOMPARE(shop.protect().error(), u"cluster_ambiguous"_s);
         us.discover({{u"shop/prod/db"_s, 1}});
         QCOMPARE(shop.protect().error(), u"cluster_ambiguous"_s);
+        QVERIFY(shop.protect().body.contains("The store is ambiguous."));
+        const Reply typo = shop.protect({}, u"shop/prdo/"_s);
+        QVERIFY2(typo.body.contains("No store has any known secrets in this folder. Check its "
+                                    "name. If it's new, use “eu:shop/prdo/” or “us:shop/prdo/”."),
+                 typo.body.constData());
         QCOMPARE(shop.protect({}, u"shop/dev/"_s).json()[u"folder"].toString(), u"eu:shop/dev/"_s);
         VERIFY_STATUS(shop.protect({}, u"eu:shop/prod/"_s), 200);
         const QJsonObject inUs{{u"cluster_name"_s, u"us"_s}};

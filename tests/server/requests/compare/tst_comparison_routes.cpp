@@ -227,6 +227,7 @@ void TestComparisonRoutes::missingSideHasItsOwnList()
         QVERIFY(comparison.isComplete && comparison.left.isKnown && !comparison.right.isKnown);
         QCOMPARE(comparison.rows[1].right.isListed, name.startsWith(u"shop/"));
         QVERIFY(!comparison.rows[3].right.isListed);
+        QCOMPARE(comparison.notes.last(), u"“%1” doesn't match any known secret."_s.arg(name));
         QVERIFY(!m_fixture->listed().contains(name));
     }
 }
@@ -363,6 +364,8 @@ void TestComparisonRoutes::invalidSidesAreRefused()
 
     m_fixture->sql("INSERT INTO stores (provider_type, name) VALUES ('vault', 'us')");
     QCOMPARE(refusalOf(u"shop/test/"_s, u"shop/prod/"_s), u"cluster_ambiguous"_s);
+    QVERIFY(start(u"shop/test/"_s, u"shop/prod/"_s).body.contains("more than one store"));
+    QVERIFY(start(u"shop/tset/"_s, u"shop/prod/"_s).body.contains("no known secrets in"));
     m_fixture->sql("DELETE FROM stores WHERE name = 'us'");
 }
 
