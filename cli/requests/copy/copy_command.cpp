@@ -265,7 +265,8 @@ int submitCopy(Session &session, const Invocation &given, const Copy &copy,
     confirmWarnings(session, given, mistakes + convertForDestination(copy, values),
                     mistakes.isEmpty() ? Concern::Routine : Concern::LikelyMistake);
     const QString origin = originSuffix(copy.source.target.name, readId, values);
-    const RequestTarget &target = copy.destination.target;
+    RequestTarget target = copy.destination.target;
+    target.printsValues = !readId;
     return submitEach(session, askingAgainForReason(given), {target},
                       [&](const client::RequestDraft &draft) {
                           return sendRequest(session, withSuffix(draft, origin),
@@ -360,15 +361,16 @@ std::vector<Command> copyCommands()
          .optionalPositionals = {u"key"_s},
          .repeatsLast = true,
          .options = std::move(options),
-         .help = u"Copy values from one secret to another\n\nsbctl requests a read of the source "
-                 u"and waits for approval. It then reveals the values in memory and requests a "
-                 u"change to the destination. sbctl never prints or saves the values, but a copy "
-                 u"still counts as a reveal. Other keys in the destination are unchanged. Values "
-                 u"keep their types, and sbctl warns you if the destination can't hold one. Locked "
-                 u"secrets cannot be copied.\n\nIf every key is plain in both secrets, sbctl skips "
-                 u"the read, so only the change needs approval.\n\nThe source and destination can "
-                 u"also both be folders, as in “sbctl change”. Each key then means one secret. The "
-                 u"reads are decided together, and so are the changes."_s,
+         .help =
+             u"Copy values from one secret to another\n\nsbctl requests a read of the source "
+             u"and waits for approval. It then reveals the values in memory and requests a "
+             u"change to the destination. sbctl never prints or saves hidden values, but a copy "
+             u"still counts as a reveal. Other keys in the destination are unchanged. Values "
+             u"keep their types, and sbctl warns you if the destination can't hold one. Locked "
+             u"secrets cannot be copied.\n\nIf every key is plain in both secrets, sbctl skips "
+             u"the read, so only the change needs approval.\n\nThe source and destination can "
+             u"also both be folders, as in “sbctl change”. Each key then means one secret. The "
+             u"reads are decided together, and so are the changes."_s,
          .examples = {u"sbctl copy eu:shop/db aws:shop/database USER PASSWORD --reason \"move\""_s,
                       u"sbctl copy shop/db shop/cache PASSWORD --as DB_PASSWORD"_s,
                       u"sbctl copy /shop/staging/ /shop/prod/ API_URL LOG_LEVEL"_s},

@@ -139,6 +139,8 @@ public:
         confirmWarnings(m_session, m_given, mistakes, Concern::LikelyMistake);
         const auto readId =
             m_reads.empty() ? std::nullopt : std::optional(m_reads.front().requestId());
+        for (RequestTarget &target : m_destinations)
+            target.printsValues = !readId;
         return submitWholeValues(m_session, askingAgainForReason(m_given), m_destinations, values,
                                  originSuffix(m_sourceName, readId, values));
     }

@@ -412,7 +412,13 @@ int submitEach(Session &session, const Invocation &given, RequestTargets targets
     // the values.
     while (!made && only.state && asksForOtherReason(session, given, made.error(), only.draft))
         made = sendTarget(send, only);
-    return finishSubmission(session, given, session.orStop(std::move(made)));
+    api::AccessRequest request = session.orStop(std::move(made));
+    // Only a GET returns values. The request exists either way, so a failure just omits them.
+    if (only.printsValues && request.isPending()) {
+        if (const auto current = fetchRequest(session, request.id))
+            takePlainValues(request, *current);
+    }
+    return finishSubmission(session, given, request);
 }
 
 int finishSubmission(Session &session, const Invocation &given, const api::AccessRequest &request)

@@ -28,6 +28,9 @@ struct RequestTarget
     std::optional<api::OpenEnum<api::SecretState>> state = {};
     /// Whether the user continued despite the warning that no agent has seen the secret.
     bool isAcceptedAsNew = false;
+    /// Whether to print the old and new values after the submission. Only set this if the new
+    /// values were already plain, because the output may end up in a log.
+    bool printsValues = false;
     /// The keys of a change whose secrets each have their own, and whether it removes any.
     QStringList ownKeys = {};
     bool removesOwnKeys = false;

@@ -142,6 +142,21 @@ client::ApiResult<SubmittedSets> trySubmitChanges(Session &session, const Reques
     return sets;
 }
 
+/// Only a GET returns values. The set exists either way, so a failure just omits them.
+void fetchPlainValuesOfSet(const Session &session, VisibleSet &set)
+{
+    if (set.state.needsApproval == 0)
+        return;
+    const auto current = fetchSet(session, set.members.front());
+    if (!current)
+        return;
+    for (AccessRequest &member : set.members) {
+        if (const auto later = std::ranges::find(current->members, member.id, &AccessRequest::id);
+            later != current->members.end())
+            takePlainValues(member, *later);
+    }
+}
+
 void printSharedWarnings(const std::vector<AccessRequest> &members)
 {
     SecretNotes notes(members.size());
@@ -288,7 +303,11 @@ int submitChangesTogether(Session &session, const Invocation &given, RequestTarg
     // An undo's targets have no state, and only ask for a reason at a terminal.
     const bool mayAsk = targets.front().state || canAsk();
     for (;;) {
-        const auto made = trySubmitChanges(session, targets, makeSet());
+        auto made = trySubmitChanges(session, targets, makeSet());
+        if (made && targets.front().printsValues) {
+            for (VisibleSet &set : *made)
+                fetchPlainValuesOfSet(session, set);
+        }
         if (made)
             return finishSets(session, given, *made);
         const auto refusal =

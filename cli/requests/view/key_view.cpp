@@ -121,6 +121,12 @@ QStringList keyChangeLines(const api::AccessRequest &request)
     return lines;
 }
 
+void takePlainValues(api::AccessRequest &request, const api::AccessRequest &later)
+{
+    if (lock::showsValues(later))
+        request.keyChanges = later.keyChanges;
+}
+
 QStringList keyDoubts(const api::KeyChanges &changes)
 {
     QStringList doubts;

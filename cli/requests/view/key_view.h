@@ -63,6 +63,9 @@ void printIndented(const QStringList &lines);
 /// Like keyAndSummaryLines(), with another line for the value checks.
 [[nodiscard]] QStringList keyChangeLines(const api::AccessRequest &request);
 
+/// Takes the key changes from a later response for the same request, if they have plain values.
+void takePlainValues(api::AccessRequest &request, const api::AccessRequest &later);
+
 /// Returns a terminal-safe warning for each key that probably isn't the one that the requester
 /// intended.
 [[nodiscard]] QStringList keyDoubts(const api::KeyChanges &changes);

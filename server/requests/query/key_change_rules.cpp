@@ -133,6 +133,11 @@ QString otherKeysText(const api::AccessRequest &request, const std::optional<int
     if (!request.isPatch())
         return u"The secret has %1. "_s.arg(
             countText(*count, request.targetKeys.isEmpty() ? u"key"_s : u"other key"_s));
+    // “Unchanged” would read like a count of the plain keys that are already up to date.
+    if (!isDone && !request.plainKeys.isEmpty())
+        return countText(*count, u"other key"_s) + (*count == 1
+                                                        ? u" isn't part of this change. "_s
+                                                        : u" aren't part of this change. "_s);
     return u"%1 unchanged. "_s.arg(countText(*count, u"key"_s));
 }
 

@@ -142,8 +142,12 @@ private Q_SLOTS:
         for (const QString &key : settings())
             keys += u" --key "_s + key;
         // The new keys look like misspellings of the existing ones.
-        VERIFY_MATCH(copy(u"eu:web/staging/app eu:web/prod/app --yes"_s + keys),
+        const QString result = copy(u"eu:web/staging/app eu:web/prod/app --yes"_s + keys);
+        VERIFY_MATCH(result,
                      u"(?s)^0 .*no read is needed.*OPS-1 \\(copy from \\S*web/staging/app\\)"_s);
+        VERIFY_MATCH(result, u"OPTION_1 +replaced +3000 → 5000"_s);
+        VERIFY_MATCH(result,
+                     u"1 other key isn't part of this change. Already up to date: “OPTION_3”"_s);
         QCOMPARE(readCount(), reads);
         QCOMPARE(m_site->pending().size(), 1);
 
@@ -160,7 +164,7 @@ private Q_SLOTS:
     {
         const int reads = readCount();
         VERIFY_MATCH(copy(u"params:/shop/staging/ params:/shop/prod/ "_s + settings().join(u' ')),
-                     u"^0 .*no read is needed"_s);
+                     u"(?s)^0 .*no read is needed.*/OPTION_1 +old → high"_s);
         QCOMPARE(readCount(), reads);
         const QStringList ids = m_site->pending();
         QCOMPARE(ids.size(), settingCount);
@@ -268,6 +272,14 @@ private Q_SLOTS:
         VERIFY_MATCH(result, u"^0 "_s);
         QCOMPARE(result.count(u"will be plain"_s), 1);
         QCOMPARE(stored("test/leak").value(u"OPTION_1").toString(), u"staging-password"_s);
+    }
+
+    void copyNeverPrintsAValueThatWasHidden()
+    {
+        const QString result =
+            copy(u"eu:web/staging/app eu:web/prod/other --key DB_PASSWORD --as OPTION_1 --yes"_s);
+        VERIFY_MATCH(result, u"(?s)^0 .*OPTION_1 +replaced"_s);
+        QVERIFY2(!result.contains(u"staging-password"), qUtf8Printable(result));
     }
 
     void hiddenKeyThatOnlyTheReadFindsStopsBeforeTheReveal()
