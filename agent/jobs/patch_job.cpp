@@ -8,6 +8,8 @@
 #include "agent/jobs/value_fetch.h"
 #include "agent/providers/plain_value.h"
 #include "agent/providers/retry.h"
+#include "shared/checks/plain_settings.h"
+#include "shared/codec/json_fault.h"
 #include "shared/core/wording.h"
 
 #include <algorithm>
@@ -62,6 +64,18 @@ struct OddKeys
     QStringList absent = {};
 };
 
+bool writesOnlyPlainSettings(const PatchJob &run)
+{
+    const Target &target = run.work.target;
+    return !run.tools.order && std::ranges::all_of(run.values, [&](const NewValue &value) {
+        return checks::isListedKey(run.work.plainKeys, value.key, target.secretRef,
+                                   target.isWhole) &&
+               checks::plainValueOf(value.bytes.view(), api::ValueType::String) &&
+               // A JSON object has keys of its own, which may be hidden.
+               !(target.isWhole && codec::looksLikeJsonObject(QByteArrayView(value.bytes.view())));
+    });
+}
+
 /// Returns the store's notes about the new values and the secret.
 QStringList notesOfStore(const PatchJob &run, const StoredSecret &secret)
 {
@@ -70,8 +84,10 @@ QStringList notesOfStore(const PatchJob &run, const StoredSecret &secret)
         if (!value.asIn)
             notes.append(run.work.provider->noteOnValue(secret, value.key, value.bytes));
     }
-    // The remark goes last, because it may end with a command.
-    notes.append(secret.remark);
+    // The remark goes last, because it may end with a command. For an unencrypted parameter, it
+    // only points out the lack of encryption, which a plain setting doesn't need.
+    if (!api::isUnencrypted(secret.stringType) || !writesOnlyPlainSettings(run))
+        notes.append(secret.remark);
     notes.removeAll(QString());
     return notes;
 }

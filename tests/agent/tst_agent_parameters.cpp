@@ -535,6 +535,25 @@ private Q_SLOTS:
             QVERIFY2(m_aws->calls(operation).empty(), operation);
     }
 
+    void plainSettingGetsNoNoteAboutEncryption()
+    {
+        const auto add = [&](const QString &name, const QByteArray &value) {
+            m_aws->put(name, "old", {{u"Type"_s, u"String"_s}});
+            const QUuid job =
+                m_fixture->plane.addPatch(m_type, name, {{.key = u"value"_s, .value = value}});
+            m_fixture->plane.addToPayload(job, u"plain_keys"_s, QJsonArray{u"DB"_s});
+            return job;
+        };
+        const QUuid plain = add(m_db, "new");
+        const QList<QUuid> hidden{add(u"/shop/other"_s, "new"),
+                                  add(u"/url/db"_s, "postgres://shop:pass@db/shop"),
+                                  add(u"/json/db"_s, R"({"PASSWORD":"x"})")};
+        const JobEnd end = endOf(plain);
+        QCOMPARE(outcomeOf(end) + end.note, u"succeeded 2>3"_s);
+        for (const QUuid &job : hidden)
+            QVERIFY(endOf(job).note.contains("unencrypted"_L1));
+    }
+
     void plainValueHasTheParametersType()
     {
         m_aws->put(m_db, "a,b", {{u"Type"_s, u"StringList"_s}});
