@@ -284,7 +284,7 @@ std::vector<Note> RuleDescriber::notesOf(const Rule &rule) const
     if (session.may(model::permissions::workflowEdit))
         silent.action = {.name = u"addMail"_s,
                          .text = tr("Add email…"),
-                         .run = page.opening(dialog, tr("Rule saved. It applies to new requests.")),
+                         .run = page.opening(dialog, tr("Rule saved.")),
                          .what = tr("Edit this rule"),
                          .isButton = true};
     notes.push_back(std::move(silent));

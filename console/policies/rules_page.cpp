@@ -289,7 +289,7 @@ void RulesPage::addPolicyActions(Record<Rule> &record)
     const auto form = [this](const Rule &rule, QWidget *parent) {
         return editPolicy(session(), names(), rule, parent);
     };
-    const auto saved = always(tr("Rule saved. It applies to new requests."));
+    const auto saved = always(tr("Rule saved."));
     const auto switching =
         std::bind_front(ruleSwitching, std::ref(session()), NameOf(std::cref(names())));
     const auto turn = [this](const Rule &rule, QObject *context,
@@ -354,7 +354,8 @@ void RulesPage::addPolicyActions(Record<Rule> &record)
          .isDangerous = true},
         {.name = u"editPolicy"_s,
          .text = tr("&Edit rule…"),
-         .what = tr("Changes apply to new requests; pending requests keep their rules"),
+         .what = tr("Changes apply to new requests; pending requests keep their rules. Plain keys "
+                    "change immediately"),
          .dialog = form,
          .notice = saved,
          .isShown = &Rule::isPolicy,
@@ -390,12 +391,13 @@ void RulesPage::addWorkflowActions(Record<Rule> &record)
     record.actions.push_back(
         {.name = u"editWorkflow"_s,
          .text = tr("&Edit workflow…"),
-         .what = tr("Changes apply to new requests for all rules that use this workflow"),
+         .what = tr("Changes apply to new requests for all rules that use this workflow. Plain "
+                    "keys change immediately"),
          .dialog =
              [this](const Rule &rule, QWidget *parent) {
                  return editWorkflow(session(), names(), rule.workflow, parent);
              },
-         .notice = always(tr("Workflow saved. It applies to new requests.")),
+         .notice = always(tr("Workflow saved.")),
          .isShown = [this](const Rule &rule) { return !rule.isPolicy() || !mayEditPolicies(); },
          .isUsual = true,
          .placement = ActionPlacement::Main});

@@ -183,6 +183,8 @@ private Q_SLOTS:
         QCOMPARE(part<QPushButton>(u"send"_s)->text(), u"&Save weaker rule"_s);
         QCOMPARE(save(), uR"(["API_URL", "LOG_LEVEL"])"_s);
         auto *page = m_fixture->page<console::TablePage>(u"policies"_s);
+        // The list applies immediately, so the notice must not mention new requests.
+        QCOMPARE(page->notice(), u"Rule saved."_s);
         QTRY_VERIFY(test::sectionIn(page, u"plainKeys"_s).contains(u"API_URL, LOG_LEVEL"_s));
 
         const QString cleared = typeKeys({});
