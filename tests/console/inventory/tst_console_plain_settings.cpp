@@ -235,6 +235,15 @@ private Q_SLOTS:
         fixture.shop.vault.work();
         QTRY_VERIFY(cardIn(dialog).contains(u"worker/TIMEOUT_MS, 1000, missing"_s));
 
+        QStringList manyKeys;
+        for (int number = 0; number < 200; ++number)
+            manyKeys.append(u"KEY_%1"_s.arg(number));
+        fixture.writeApp(prodWorker, u"1000"_s, manyKeys);
+        clickOn(dialog, u"send"_s);
+        expectText(dialog, u"0 of 4"_s);
+        fixture.shop.vault.work();
+        expectText(dialog, u"Showing the first 200 of 208 keys."_s);
+
         // A folder can't be compared with a secret.
         ConsoleFixture::child<QLineEdit>(dialog, u"right"_s)->setText(stagingApp);
         clickOn(dialog, u"send"_s);
