@@ -64,24 +64,31 @@ void addVersionsToPayload(api::Job &job, const storage::ClaimFacts &facts)
 }
 
 /// Removes the keys that are no longer listed from a change's plain keys. It may overwrite hidden
-/// values there, so an undo must warn before it brings them back.
+/// values there, so an undo must warn before it brings them back. Returns the removed keys.
 ///
 /// This locks the request after its job. That's rare enough to leave a deadlock to the retry.
-void hideUnlistedKeys(Transaction &tx, const api::Job &job, QStringList plainKeys,
-                      const domain::CurrentValues &secret)
+QStringList hideUnlistedKeys(Transaction &tx, const api::Job &job, const QStringList &plainKeys,
+                             const domain::CurrentValues &secret)
 {
-    const auto isUnlisted = [&](const QString &key) {
-        return !checks::isListedKey(secret.plainKeys, key, secret.place.location.effectiveRef,
-                                    key == api::keyOfPlainSecret);
-    };
-    if (plainKeys.removeIf(isUnlisted) > 0)
-        storage::requests::setPlainKeys(tx, job.requestId.value(), plainKeys);
+    QStringList listed;
+    QStringList hidden;
+    for (const QString &key : plainKeys) {
+        const bool isListed =
+            checks::isListedKey(secret.plainKeys, key, secret.place.location.effectiveRef,
+                                key == api::keyOfPlainSecret);
+        (isListed ? listed : hidden).append(key);
+    }
+    if (!hidden.isEmpty())
+        storage::requests::setPlainKeys(tx, job.requestId.value(), listed);
+    return hidden;
 }
 
 /// Applies today's plain keys to the jobs, and asks for their values. An inspection must then read
-/// a known version again, unless the server has them all.
-void applyPlainKeys(Transaction &tx, const PlainSettings &plainSettings,
-                    std::vector<api::Job> &jobs, const std::vector<storage::ClaimFacts> &allFacts)
+/// a known version again, unless the server has them all. Returns the keys that were hidden, by job
+/// ID.
+QHash<QUuid, QStringList> applyPlainKeys(Transaction &tx, const PlainSettings &plainSettings,
+                                         std::vector<api::Job> &jobs,
+                                         const std::vector<storage::ClaimFacts> &allFacts)
 {
     QSet<QUuid> secretIds;
     for (const auto &[job, facts] : std::views::zip(jobs, allFacts)) {
@@ -89,15 +96,17 @@ void applyPlainKeys(Transaction &tx, const PlainSettings &plainSettings,
             secretIds.insert(*job.secretId);
     }
     const auto secrets = plainSettings.load(tx, secretIds);
+    QHash<QUuid, QStringList> hiddenKeys;
     for (auto &&[job, facts] : std::views::zip(jobs, allFacts)) {
         const domain::CurrentValues secret = secrets.value(job.secretId.value_or(QUuid()));
-        hideUnlistedKeys(tx, job, facts.plainKeys, secret);
+        hiddenKeys.insert(job.id, hideUnlistedKeys(tx, job, facts.plainKeys, secret));
         if (secret.plainKeys.isEmpty() || job.payload.contains("order"_L1))
             continue;
         job.payload.insert("plain_keys"_L1, QJsonArray::fromStringList(secret.plainKeys));
         if (secret.lacksListedValue())
             job.payload.remove("known_version"_L1);
     }
+    return hiddenKeys;
 }
 
 /// Claims jobs, and adds to their payloads what is only known now.
@@ -106,8 +115,8 @@ MaybeAudited<std::vector<NewClaim>> claimJobs(Transaction &tx, const storage::Cl
 {
     std::vector<api::Job> jobs = storage::jobs::claim(tx, claimer);
     const auto allFacts = storage::newer_values::findForClaims(tx, jobs);
-    if (plainSettings)
-        applyPlainKeys(tx, *plainSettings, jobs, allFacts);
+    const auto hiddenKeys = plainSettings ? applyPlainKeys(tx, *plainSettings, jobs, allFacts)
+                                          : QHash<QUuid, QStringList>();
     QHash<QUuid, bool> isSetChanged;
     MaybeAudited<std::vector<NewClaim>> claimed;
     for (auto &&[job, facts] : std::views::zip(jobs, allFacts)) {
@@ -117,7 +126,10 @@ MaybeAudited<std::vector<NewClaim>> claimJobs(Transaction &tx, const storage::Cl
         addVersionsToPayload(job, facts);
         protectLaterChanges(tx, job);
         addDatabaseUserToPayload(tx, job);
-        claimed.events.push_back(eventFor(job, u"job.claim"_s));
+        QJsonObject details;
+        if (const QStringList hidden = hiddenKeys.value(job.id); !hidden.isEmpty())
+            details.insert(u"hidden_keys"_s, QJsonArray::fromStringList(hidden));
+        claimed.events.push_back(eventFor(job, u"job.claim"_s, details));
         claimed.value.push_back(
             {.job = std::move(job),
              .mayBeOvertaken = facts.since.isDeleted || !facts.since.values.empty() ||

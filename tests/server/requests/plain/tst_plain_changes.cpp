@@ -104,6 +104,13 @@ class TestPlainChanges : public QObject
                                id.toLatin1() + "'");
     }
 
+    QString detailsOfClaim(const QString &id)
+    {
+        return m_broker->value("SELECT metadata FROM audit_events WHERE action = 'job.claim' AND "
+                               "correlation_id = '" +
+                               id.toLatin1() + "'");
+    }
+
     QJsonValue undoPreview(const QString &id)
     {
         return m_broker->read(u"/requests/%1/undo"_s.arg(id), developer);
@@ -399,6 +406,7 @@ private Q_SLOTS:
     {
         const QString change = write(u"dev/undo"_s, 2, {{timeout, 3000}});
         QVERIFY(!warnsOfExposure(undoPreview(change)));
+        QCOMPARE(detailsOfClaim(change), u"{}"_s);
 
         const QJsonObject preview = m_broker->preview({undo(change)});
         const QJsonValue shown = preview[u"items"][0][u"request"];
@@ -437,6 +445,9 @@ private Q_SLOTS:
             const QString text = undoPreview(id)[u"exposure_text"].toString();
             QVERIFY(text.contains(timeout));
             QCOMPARE(text.contains(url), stillListed.isEmpty());
+            QCOMPARE(detailsOfClaim(id), stillListed.isEmpty()
+                                             ? uR"({"hidden_keys": ["TIMEOUT", "URL"]})"_s
+                                             : uR"({"hidden_keys": ["TIMEOUT"]})"_s);
             QVERIFY(warnsOfExposure(m_broker->request(undo(id))));
         }
     }
