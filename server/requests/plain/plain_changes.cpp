@@ -85,6 +85,27 @@ bool PlainChanges::copiesCurrentValues(Transaction &tx, const domain::Caller &ca
            std::ranges::all_of(submission.values, isCopy);
 }
 
+void PlainChanges::keepCopiedValuesHidden(Transaction &tx, const Submission &submission,
+                                          AccessRequest &change) const
+{
+    QHash<QUuid, domain::CurrentValues> sourceOfRead;
+    for (const SubmittedValue &value : submission.values) {
+        if (!m_settings || !value.originalId || !change.plainKeys.contains(value.keyName))
+            continue;
+        // Ignore other people's values, or the warning would tell whether their keys are listed.
+        const auto original = storage::wraps::find(tx, *value.originalId);
+        if (!original || original->consumedByUser != change.requesterId)
+            continue;
+        const QUuid readId = original->requestId;
+        if (!sourceOfRead.contains(readId)) {
+            const QUuid sourceId = storage::requests::find(tx, readId).value().secretId.value();
+            sourceOfRead.insert(readId, m_settings->load(tx, {sourceId}).value(sourceId));
+        }
+        if (!sourceOfRead[readId].isListed(original->keyName))
+            change.plainKeys.removeAll(value.keyName);
+    }
+}
+
 void PlainChanges::addWarnings(Transaction &tx, std::span<AccessRequest *const> requests) const
 {
     loadAndWarn(tx, requests);

@@ -32,6 +32,11 @@ public:
     [[nodiscard]] bool copiesCurrentValues(storage::Transaction &tx, const domain::Caller &caller,
                                            const Submission &submission) const;
 
+    /// Removes the keys from `plainKeys` whose values cite a revealed value of a hidden key as
+    /// their original. They then stay hidden in the request, and its approvers are warned.
+    void keepCopiedValuesHidden(storage::Transaction &tx, const Submission &submission,
+                                domain::AccessRequest &change) const;
+
     /// Warns about the open changes that would make a hidden value visible. The requests must have
     /// their other warnings.
     void addWarnings(storage::Transaction &tx,
