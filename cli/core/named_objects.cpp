@@ -106,8 +106,14 @@ Objects objectsWithIdPrefix(Session &session, const QString &path, const ObjectR
         }
     };
     addMatches(fetchAll(session, path, filters));
-    if (routes.alsoByIdPrefix)
-        addMatches(session.get(contract::pathOf(routes.alsoByIdPrefix), filters).value.toArray());
+    if (!routes.alsoByIdPrefix)
+        return found;
+    const auto others =
+        session.get(contract::pathOf(routes.alsoByIdPrefix), filters).value.toArray();
+    addMatches(others);
+    // A set has the ID of its first member, which may be in neither list.
+    for (const QJsonValue &member : others)
+        addMatches(QJsonArray{member[u"set"]});
     return found;
 }
 

@@ -50,7 +50,8 @@ struct ObjectRoutes
     QStringList description = {nameMember};
     /// Whether the objects are secrets, whose display names only the server can resolve.
     bool hasSecretNames = false;
-    /// A second list to search by ID prefix, for objects that `all` hides from the caller.
+    /// A second list to search by ID prefix, for objects that `all` hides from the caller. It also
+    /// matches the IDs of their sets.
     const char *alsoByIdPrefix = nullptr;
 };
 

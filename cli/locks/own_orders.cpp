@@ -60,7 +60,8 @@ client::ApiResult<AccessRequest> fetchRequest(const Session &session, const QUui
     return request;
 }
 
-client::ApiResult<AccessRequest> fetchChange(const Session &session, const QUuid &id)
+client::ApiResult<AccessRequest> fetchChange(const Session &session, const QUuid &id,
+                                             bool orSetMember)
 {
     auto request = fetchRequest(session, id);
     if (request || request.error().status != 404)
@@ -68,7 +69,11 @@ client::ApiResult<AccessRequest> fetchChange(const Session &session, const QUuid
     const auto changes = session.tryCall(session.requests().changesById, core::toText(id));
     if (!changes)
         return client::apiFailure(changes);
-    const auto change = std::ranges::find(changes->items, id, &AccessRequest::id);
+    auto change = std::ranges::find(changes->items, id, &AccessRequest::id);
+    if (change == changes->items.end() && orSetMember)
+        change = std::ranges::find_if(changes->items, [&](const api::FinishedChange &member) {
+            return member.setOutline && member.setOutline->id == id;
+        });
     if (change == changes->items.end())
         return request;
     return change->asRequest();

@@ -35,8 +35,9 @@ template <typename T> T orRefuse(core::Result<T> result)
 [[nodiscard]] client::ApiResult<api::AccessRequest> fetchRequest(const Session &session,
                                                                  const QUuid &id);
 /// Like fetchRequest(), but for a teammate's change that the caller can't open, returns the parts
-/// that are needed to undo it.
-[[nodiscard]] client::ApiResult<api::AccessRequest> fetchChange(const Session &session,
-                                                                const QUuid &id);
+/// that are needed to undo it. With `orSetMember`, a set's ID can return another member if the
+/// first one isn't available.
+[[nodiscard]] client::ApiResult<api::AccessRequest>
+fetchChange(const Session &session, const QUuid &id, bool orSetMember = false);
 
 } // namespace sb::cli

@@ -114,7 +114,7 @@ export async function undoSet(members, chosen) {
   const undoable = previews.filter(({refusal}) => !refusal).sort((one, other) => other.warnings.length - one.warnings.length);
   const hidden = members[0].set.size - members.length;
   const leftOut = [...previews.filter(({refusal}) => refusal).map(({member, refusal}) => `Can't undo ${secretText(member)}: ${refusal}`),
-    ...hidden > 0 ? [`Can't undo ${counted(hidden, 'more secret')} that you don't have permission to view.`] : []]
+    ...hidden > 0 ? [`Can't undo ${counted(hidden, 'more secret')} that may not have been written, or that you don't have permission to view.`] : []]
     .map((text) => h('p', {class: 'remark warning'}, text));
   const isOnlyChoice = undoable.length === 1 && undoable[0].member.id === chosen?.id;
   const alternative = chosen && !isOnlyChoice && h('p', {}, button(`Undo only ${secretText(chosen)}…`, () => {

@@ -122,10 +122,17 @@ void stopAtTeamChange(Session &session, const QString &text)
         return;
     // Ignore errors, because the text may still refer to a secret.
     const auto changes = session.tryCall(session.requests().changesById, text);
-    if (changes && changes->items.size() == 1)
+    if (!changes)
+        return;
+    // The list also has the other members of a set with this ID.
+    auto matches = changes->items;
+    std::erase_if(matches, [&](const api::FinishedChange &change) {
+        return !core::toText(change.id).startsWith(text, Qt::CaseInsensitive);
+    });
+    if (matches.size() == 1)
         stop(terminalSafe(u"You can't open this request, but it's in the secret's history. To see "
                           u"it, run: sbctl secret history "_s +
-                          changes->items.front().shownName()),
+                          matches.front().shownName()),
              exit_codes::notFound);
 }
 

@@ -29,7 +29,7 @@ namespace {
 struct SkippedMembers
 {
     SecretNotes notes;
-    /// How many members the user can't see.
+    /// How many members the user can't see. For a teammate, that includes any that weren't written.
     qsizetype hidden = 0;
     /// Whether any of these members may have changed its secret.
     bool mayLeaveChanges = hidden > 0;
@@ -44,7 +44,9 @@ struct SkippedMembers
     {
         QStringList all = notes.lines();
         if (hidden > 0)
-            all.append(u"Can't undo %1 more that you don't have permission to see."_s.arg(hidden));
+            all.append(
+                u"Can't undo %1 more that may not have been written, or that you don't have permission to see."_s
+                    .arg(hidden));
         return all;
     }
 };
@@ -64,7 +66,7 @@ void addTeamChanges(Session &session, VisibleSet &set)
 
 VisibleSet finishedChangesOf(Session &session, const QUuid &id)
 {
-    const AccessRequest request = session.orStop(fetchChange(session, id));
+    const AccessRequest request = session.orStop(fetchChange(session, id, true));
     if (!request.set)
         stop(u"This request is not part of a set, so omit --set."_s);
     if (!request.isPatch())
@@ -325,7 +327,7 @@ bool isUndoneWithSet(Session &session, const QUuid &id)
 {
     if (keptOrderOf(id))
         return false;
-    const AccessRequest request = session.orStop(fetchChange(session, id));
+    const AccessRequest request = session.orStop(fetchChange(session, id, true));
     // The user wants to retry this undo. Undoing its set would bring the other changes back.
     if (request.undoesId && request.status == api::RequestStatus::Failed) {
         printError(u"This request is an undo that failed. To try again, use the ID of the original "

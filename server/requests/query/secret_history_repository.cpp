@@ -117,11 +117,13 @@ QList<QUuid> listFinishedChanges(Transaction &tx, const ChangeFilter &filter)
         SELECT r.id FROM access_requests r
         WHERE %1 AND r.type = 'patch' AND (r.status = 'executed' OR r.outcome = 'unknown')
         ORDER BY r.created_at, r.id)"_s;
-    static const QString listByIds = pattern.arg(u"r.id BETWEEN ? AND ?"_s);
+    static const QString listByIds =
+        pattern.arg(u"(r.id BETWEEN :first AND :last OR r.set_id BETWEEN :first AND :last)"_s);
     static const QString listBySet = pattern.arg(u"r.set_id = ?"_s);
 
-    const auto rows = filter.ids ? tx.query(listByIds, {filter.ids->first, filter.ids->last})
-                                 : tx.query(listBySet, {filter.setId});
+    const auto rows =
+        filter.ids ? tx.query(listByIds, {{"first", filter.ids->first}, {"last", filter.ids->last}})
+                   : tx.query(listBySet, {filter.setId});
     QList<QUuid> ids;
     for (const Row &row : rows)
         ids.append(row.uuid("id"_L1));

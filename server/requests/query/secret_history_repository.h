@@ -19,6 +19,7 @@ struct HistoryFilter
 /// Exactly one member is set.
 struct ChangeFilter
 {
+    /// Matches the ID of a change or of its set.
     std::optional<core::UuidRange> ids = {};
     std::optional<QUuid> setId = {};
 };
