@@ -218,9 +218,9 @@ struct ServiceSet
 
     services::ValueChecker valueChecker =
         config.checksValues ? services::ValueChecker(fingerprints) : services::ValueChecker();
-    services::RequestQuery requestQuery{unitOfWork, !config.notifications.mail.url.isEmpty(),
-                                        valueChecker,
-                                        services::PlainChanges(plainSettings, fingerprints)};
+    services::RequestQuery requestQuery{unitOfWork,
+                                        services::PlainChanges(plainSettings, fingerprints),
+                                        !config.notifications.mail.url.isEmpty(), valueChecker};
     services::Comparisons comparisons{unitOfWork, plainSettings};
     services::OverviewQuery overviewQuery{unitOfWork, clock};
     services::RequestSubmission submission;

@@ -111,12 +111,11 @@ QHash<QUuid, QStringList> applyPlainKeys(Transaction &tx, const PlainSettings &p
 
 /// Claims jobs, and adds to their payloads what is only known now.
 MaybeAudited<std::vector<NewClaim>> claimJobs(Transaction &tx, const storage::Claimer &claimer,
-                                              const PlainSettings *plainSettings)
+                                              const PlainSettings &plainSettings)
 {
     std::vector<api::Job> jobs = storage::jobs::claim(tx, claimer);
     const auto allFacts = storage::newer_values::findForClaims(tx, jobs);
-    const auto hiddenKeys = plainSettings ? applyPlainKeys(tx, *plainSettings, jobs, allFacts)
-                                          : QHash<QUuid, QStringList>();
+    const auto hiddenKeys = applyPlainKeys(tx, plainSettings, jobs, allFacts);
     QHash<QUuid, bool> isSetChanged;
     MaybeAudited<std::vector<NewClaim>> claimed;
     for (auto &&[job, facts] : std::views::zip(jobs, allFacts)) {

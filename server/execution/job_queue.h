@@ -110,9 +110,8 @@ class JobQueue
 {
 public:
     /// `fanOut` observes the rollouts of executed patches. It is nullptr when GitOps is off.
-    /// Without `plainSettings`, plain values are neither asked for nor stored.
-    JobQueue(const UnitOfWork &unitOfWork, JobLimits limits, const GitopsFanOut *fanOut = nullptr,
-             const PlainSettings *plainSettings = nullptr)
+    JobQueue(const UnitOfWork &unitOfWork, const PlainSettings &plainSettings, JobLimits limits,
+             const GitopsFanOut *fanOut = nullptr)
         : m_unitOfWork(unitOfWork), m_limits(limits), m_fanOut(fanOut),
           m_plainSettings(plainSettings)
     {}
@@ -199,7 +198,7 @@ private:
     const UnitOfWork &m_unitOfWork;
     JobLimits m_limits;
     const GitopsFanOut *m_fanOut;
-    const PlainSettings *m_plainSettings;
+    const PlainSettings &m_plainSettings;
 };
 
 } // namespace sb::services

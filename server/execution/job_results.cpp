@@ -258,9 +258,9 @@ Result<void> JobQueue::complete(const domain::CallContext &call, const QUuid &jo
             auto ended = end(tx, job, believed);
             if (!ended)
                 return failure(ended);
-            if (m_plainSettings && believed.secret)
-                m_plainSettings->takeReported(tx, job, believed.secret->version,
-                                              believed.plainValues);
+            if (believed.secret)
+                m_plainSettings.takeReported(tx, job, believed.secret->version,
+                                             believed.plainValues);
             events->push_back(completionEventOf(job, believed));
             events->append_range(std::move(*ended));
             return MaybeAudited<bool>{.value = true, .events = std::move(*events)};

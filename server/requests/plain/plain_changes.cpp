@@ -46,7 +46,7 @@ void warnOfExposure(AccessRequest &change, const domain::CurrentValues &current)
 void PlainChanges::addCopies(Transaction &tx, const Submission &submission,
                              const AccessRequest &change, std::span<domain::SecretWrap> wraps) const
 {
-    if (!m_settings || change.plainKeys.isEmpty())
+    if (change.plainKeys.isEmpty())
         return;
     const NewValues kept = submission.correctsId
                                ? openCopies(tx, {*submission.correctsId})[*submission.correctsId]
@@ -60,17 +60,17 @@ void PlainChanges::addCopies(Transaction &tx, const Submission &submission,
         else if (change.plainKeys.contains(wrap.keyName) && kept.contains(wrap.keyName))
             copy = kept.value(wrap.keyName);
         if (copy)
-            wrap.plainValue = m_settings->sealNewValue(wrap.id, *copy);
+            wrap.plainValue = m_settings.sealNewValue(wrap.id, *copy);
     }
 }
 
 bool PlainChanges::copiesCurrentValues(Transaction &tx, const domain::Caller &caller,
                                        const Submission &submission) const
 {
-    if (!m_settings || submission.values.empty() || !submission.values.front().originalId)
+    if (submission.values.empty() || !submission.values.front().originalId)
         return false;
     const QUuid sourceId = submission.values.front().originalId.value();
-    const domain::CurrentValues source = m_settings->load(tx, {sourceId}).value(sourceId);
+    const domain::CurrentValues source = m_settings.load(tx, {sourceId}).value(sourceId);
     const auto isCopy = [&](const SubmittedValue &value) {
         const bool isPlaceholder = submission.hasPlaceholders && value.value.isEmpty();
         return value.originalId == sourceId && value.type &&
@@ -90,7 +90,7 @@ void PlainChanges::keepCopiedValuesHidden(Transaction &tx, const Submission &sub
 {
     QHash<QUuid, domain::CurrentValues> sourceOfRead;
     for (const SubmittedValue &value : submission.values) {
-        if (!m_settings || !value.originalId || !change.plainKeys.contains(value.keyName))
+        if (!value.originalId || !change.plainKeys.contains(value.keyName))
             continue;
         // Ignore other people's values, or the warning would tell whether their keys are listed.
         const auto original = storage::wraps::find(tx, *value.originalId);
@@ -99,7 +99,7 @@ void PlainChanges::keepCopiedValuesHidden(Transaction &tx, const Submission &sub
         const QUuid readId = original->requestId;
         if (!sourceOfRead.contains(readId)) {
             const QUuid sourceId = storage::requests::find(tx, readId).value().secretId.value();
-            sourceOfRead.insert(readId, m_settings->load(tx, {sourceId}).value(sourceId));
+            sourceOfRead.insert(readId, m_settings.load(tx, {sourceId}).value(sourceId));
         }
         if (!sourceOfRead[readId].isListed(original->keyName))
             change.plainKeys.removeAll(value.keyName);
@@ -131,14 +131,14 @@ void PlainChanges::addValues(Transaction &tx, const domain::Caller &caller,
             domain::showPlainRows(*request);
         }
         // A change without rows needs a digest too, so that hiding its last value is noticed.
-        if (m_key && !request->plainKeys.isEmpty())
+        if (!request->plainKeys.isEmpty())
             request->plainRows.digest = digestOf(request->plainRows);
     }
 }
 
 QString PlainChanges::exposureTextOfUndo(Transaction &tx, const AccessRequest &change) const
 {
-    if (!m_settings || !change.mayHavePlainKeys || !change.secretId)
+    if (!change.mayHavePlainKeys || !change.secretId)
         return {};
     AccessRequest undo = change;
     undo.restoresSecret = std::exchange(undo.deletesSecret, false);
@@ -147,7 +147,7 @@ QString PlainChanges::exposureTextOfUndo(Transaction &tx, const AccessRequest &c
     undo.undone = domain::undoneOf(
         storage::requests::findWithVotes(tx, {change.id}).value(change.id, change));
     return domain::exposureTextOf(undo,
-                                  m_settings->load(tx, {*change.secretId}).value(*change.secretId));
+                                  m_settings.load(tx, {*change.secretId}).value(*change.secretId));
 }
 
 QHash<QUuid, domain::CurrentValues>
@@ -158,9 +158,9 @@ PlainChanges::loadAndWarn(Transaction &tx, std::span<AccessRequest *const> reque
         if (mayWritePlainKeys(*request))
             secretIds.insert(request->secretId.value());
     }
-    if (!m_settings || secretIds.isEmpty())
+    if (secretIds.isEmpty())
         return {};
-    auto secrets = m_settings->load(tx, secretIds);
+    auto secrets = m_settings.load(tx, secretIds);
     for (AccessRequest *request : requests) {
         if (mayWritePlainKeys(*request))
             warnOfExposure(*request, secrets.value(request->secretId.value()));
@@ -175,7 +175,7 @@ QHash<QUuid, PlainChanges::NewValues> PlainChanges::openCopies(Transaction &tx,
     if (requestIds.isEmpty())
         return copies;
     for (const domain::SecretWrap &wrap : storage::wraps::listPlainValues(tx, requestIds)) {
-        if (const auto value = m_settings->openNewValue(wrap.id, wrap.plainValue))
+        if (const auto value = m_settings.openNewValue(wrap.id, wrap.plainValue))
             copies[wrap.requestId].insert(wrap.keyName, *value);
         else
             qWarning("cannot decrypt the plain copy of value %s",
@@ -194,7 +194,7 @@ QByteArray PlainChanges::digestOf(const domain::PlainRows &rows) const
               << (areEqual ? QString(u"same "_s + domain::plainValueText(*row.after))
                            : row.valueText);
     }
-    return m_key->ofShownValues(lines.join(u'\n'));
+    return m_key.ofShownValues(lines.join(u'\n'));
 }
 
 } // namespace sb::services

@@ -15,11 +15,8 @@ struct Submission;
 class PlainChanges
 {
 public:
-    /// Stores, shows and warns about nothing.
-    PlainChanges() = default;
-
     PlainChanges(const PlainSettings &settings, const FingerprintKey &key)
-        : m_settings(&settings), m_key(&key)
+        : m_settings(settings), m_key(key)
     {}
 
     /// Adds a plain copy to the wraps of the change's plain keys. For a correction, call this
@@ -61,8 +58,8 @@ private:
                                                      const QList<QUuid> &requestIds) const;
     [[nodiscard]] QByteArray digestOf(const domain::PlainRows &rows) const;
 
-    const PlainSettings *m_settings = nullptr;
-    const FingerprintKey *m_key = nullptr;
+    const PlainSettings &m_settings;
+    const FingerprintKey &m_key;
 };
 
 } // namespace sb::services

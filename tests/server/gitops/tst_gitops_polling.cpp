@@ -22,7 +22,7 @@ class PollFixture : public test::JobFixture
 {
 public:
     services::GitopsFanOut fanOut;
-    services::JobQueue watchedQueue{unitOfWork, {}, &fanOut};
+    services::JobQueue watchedQueue{unitOfWork, plainSettings, {}, &fanOut};
     services::ArgocdEndpointAdmin endpoints{unitOfWork, kms};
     services::GitopsMappingAdmin mappings{unitOfWork};
     outbound::HttpsClient https{{.allowed = {QHostAddress::parseSubnet(u"127.0.0.0/8"_s)}}};

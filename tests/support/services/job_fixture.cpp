@@ -4,7 +4,7 @@ namespace sb::test {
 
 using namespace Qt::StringLiterals;
 
-JobFixture::JobFixture(services::JobLimits limits) : queue(unitOfWork, limits)
+JobFixture::JobFixture(services::JobLimits limits) : queue(unitOfWork, plainSettings, limits)
 {}
 
 QUuid JobFixture::mint(const QJsonObject &scope)

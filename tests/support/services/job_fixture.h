@@ -36,7 +36,6 @@ public:
     [[nodiscard]] QString jobStatus(const QUuid &job) const;
 
     crypto::SystemRandom random;
-    services::FingerprintKey fingerprints{core::SecretBytes(32)};
     services::JobQueue queue;
     services::JobAdmin board{unitOfWork};
     services::WrapExchange exchange{unitOfWork, kms, fingerprints};

@@ -2,6 +2,7 @@
 // replace the steps of agents.
 #pragma once
 
+#include "server/platform/transactions/fingerprint_key.h"
 #include "server/requests/decide/request_decision.h"
 #include "server/requests/query/request_explanation.h"
 #include "server/requests/query/request_timeline.h"
@@ -61,7 +62,9 @@ public:
     services::AuditLog auditLog;
     services::UnitOfWork unitOfWork{db.database, auditLog};
     FakeKms kms;
-    services::RequestQuery query{unitOfWork};
+    services::FingerprintKey fingerprints{core::SecretBytes(32)};
+    services::PlainSettings plainSettings{fingerprints};
+    services::RequestQuery query{unitOfWork, services::PlainChanges(plainSettings, fingerprints)};
     services::RequestSubmission submission{unitOfWork, kms, query};
     services::RequestDecision decision{unitOfWork, query};
     services::WrapReveal reveal{unitOfWork, kms};
