@@ -82,7 +82,6 @@ Result<Audited<QList<QUuid>>> storeValuesOfRead(storage::Transaction &tx, crypto
                                           value.bytes.span());
         if (!envelope)
             return failure(envelope);
-        const auto byteLength = static_cast<int>(value.bytes.size());
         wraps.push_back({.id = id,
                          .requestId = request.id,
                          .keyName = key,
@@ -90,13 +89,11 @@ Result<Audited<QList<QUuid>>> storeValuesOfRead(storage::Transaction &tx, crypto
                          .nonce = envelope->nonce,
                          .dataKeyCiphertext = envelope->wrappedKey,
                          .kmsKeyId = envelope->kmsKeyId,
-                         .byteLength = byteLength,
+                         .byteLength = static_cast<int>(value.bytes.size()),
                          .type = value.type});
         events.push_back({.action = u"wrap.create"_s,
                           .resource = wrapResource(id),
-                          .metadata = {{u"key_name"_s, key},
-                                       {u"byte_length"_s, byteLength},
-                                       {u"ttl_seconds"_s, ttlSeconds}},
+                          .metadata = {{u"key_name"_s, key}, {u"ttl_seconds"_s, ttlSeconds}},
                           .correlationId = request.id});
         keys.append(key);
     }
