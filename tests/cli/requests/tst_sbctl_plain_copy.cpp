@@ -272,6 +272,11 @@ private Q_SLOTS:
         VERIFY_MATCH(result, u"^0 "_s);
         QCOMPARE(result.count(u"will be plain"_s), 1);
         QCOMPARE(stored("test/leak").value(u"OPTION_1").toString(), u"staging-password"_s);
+        // A key that stays hidden in the request is what makes the server warn approvers.
+        QCOMPARE(
+            m_site->sql(
+                u"SELECT plain_keys FROM access_requests WHERE effective_ref = 'web/test/leak'"_s),
+            u"[]"_s);
     }
 
     void copyNeverPrintsAValueThatWasHidden()

@@ -4,6 +4,8 @@
 #include "tests/support/broker/metric_value.h"
 #include "tests/support/broker/secret_fixture.h"
 
+#include <array>
+
 #include <QTest>
 #include <QTimer>
 #include <QUrl>
@@ -50,6 +52,7 @@ private Q_SLOTS:
     void onlyPlainValuesAreCompared();
     void valuesNeedPermissionToRequestOrApprove();
     void earlierValuesAreNeverUsed();
+    void inspectionClaimedAtTheStartIsRepeated();
     void missingSideHasItsOwnList();
     void foldersMatchSecretsByPath();
     void undiscoveredSecretIsNotReportedMissing();
@@ -219,6 +222,26 @@ void TestComparisonRoutes::earlierValuesAreNeverUsed()
     QCOMPARE(rowsOf(waiting).filter(u" unknown"_s), rowsOf(waiting));
 }
 
+void TestComparisonRoutes::inspectionClaimedAtTheStartIsRepeated()
+{
+    const QString left = u"shop/race/left"_s;
+    const QString right = u"shop/race/right"_s;
+    discover({{left, {{u"PORT"_s, u"1"_s}}}, {right, {{u"PORT"_s, u"1"_s}}}});
+    start(left, right);
+    start(left, right);
+    // These claims began before the second comparison, but it still saw their jobs as queued.
+    const std::array earlyJobs{m_agent->claim(), m_agent->claim()};
+    m_fixture->sql("UPDATE sync_jobs SET claimed_at = created_at WHERE status = 'claimed'");
+    for (const QJsonObject &job : earlyJobs)
+        finish(job);
+    const api::Comparison waiting = result();
+    QVERIFY(waiting.isRefreshing && !waiting.isComplete);
+
+    m_store[right][u"PORT"_s] = u"2"_s;
+    finishAll();
+    QCOMPARE(rowsOf(result()), QStringList{u"PORT 1 2 different"_s});
+}
+
 void TestComparisonRoutes::missingSideHasItsOwnList()
 {
     for (const QString &name : {u"shop/new/app"_s, u"crm/new/app"_s}) {
@@ -366,7 +389,10 @@ void TestComparisonRoutes::invalidSidesAreRefused()
     QCOMPARE(refusalOf(u"shop/test/"_s, u"shop/prod/"_s), u"cluster_ambiguous"_s);
     QVERIFY(start(u"shop/test/"_s, u"shop/prod/"_s).body.contains("more than one store"));
     QVERIFY(start(u"shop/tset/"_s, u"shop/prod/"_s).body.contains("no known secrets in"));
+    const Reply withoutSlash = start(u"shop/test"_s, u"shop/prod"_s);
     m_fixture->sql("DELETE FROM stores WHERE name = 'us'");
+    QVERIFY2(withoutSlash.body.contains("If it's a folder, end its name with a slash."),
+             withoutSlash.body.constData());
 }
 
 void TestComparisonRoutes::callWaitsForAgents()

@@ -369,6 +369,34 @@ private Q_SLOTS:
         QVERIFY(!warnsOfExposure(m_broker->request(third)));
     }
 
+    void copyOfHiddenKeyStaysHiddenAndWarns()
+    {
+        const QString read =
+            m_broker->submitApproved(test::SecretFixture::readOf(u"dev/source"_s, {password, url}));
+        const QJsonObject job = m_agent->claim(u"read"_s);
+        for (const QString &key : {password, url})
+            m_agent->sendValue(job, key);
+        m_agent->complete(job);
+        const auto copyOf = [&](const QString &key) {
+            const QString id =
+                m_broker->value("SELECT id FROM secret_wraps WHERE request_id = '" +
+                                read.toLatin1() + "' AND key_name = '" + key.toLatin1() + "'");
+            successOf(m_broker->act(u"wraps/%1/consume"_s.arg(id), read, developer));
+            return QJsonObject{
+                {u"value"_s, key.toLower()}, {u"type"_s, u"string"_s}, {u"copy_of"_s, id}};
+        };
+        const QJsonObject plainCopy = copyOf(url);
+        write(u"dev/copy"_s, 2, {{timeout, 3000}, {url, u"a"_s}});
+
+        const QString id = submit(u"dev/copy"_s, {{timeout, copyOf(password)}, {url, plainCopy}});
+        QCOMPARE(rows(id), (QStringList{u"TIMEOUT replaced"_s, u"URL a → url"_s}));
+        QCOMPARE(copiesOf(id), 1);
+        const QJsonObject confirmation = m_broker->preview({id});
+        QCOMPARE(ofConcerns(confirmation, u"code"_s, u"stops_scripts"_s), QStringList{exposure});
+        QVERIFY(
+            !warnsOfExposure(m_broker->request(submit(u"dev/plain-copy"_s, {{url, plainCopy}}))));
+    }
+
     void generatedAndAskedValuesAreRefused()
     {
         const QJsonObject generated{{u"generate"_s, QJsonObject{{u"length"_s, 32}}}};
@@ -528,6 +556,34 @@ private Q_SLOTS:
         QCOMPARE(rowsFor(u"/a/password"_s, u"5"_s), QStringList());
         // In Vault, `value` is a key like any other.
         QCOMPARE(rows(submit(u"dev/timeout"_s, {{u"value"_s, u"5"_s}})), QStringList());
+    }
+
+    void summaryOfSingleValueNamesNoKey()
+    {
+        const QString store = u"aws-params"_s;
+        test::PlayedAgent agent(*m_broker,
+                                {{u"provider_type"_s, store}, {u"cluster_name"_s, store}},
+                                QStringList{u"versions"_s});
+        const auto changeTo = [&](const QString &value) {
+            return patch(u"/c/timeout"_s, {{u"value"_s, value}},
+                         {{u"target_provider_type"_s, store}});
+        };
+        const auto summaryFor = [&](const QString &value) {
+            const QString id = m_broker->submitId(changeTo(value));
+            const QString summary = summaryOf(m_broker->request(id));
+            successOf(m_broker->cancel(id));
+            return summary;
+        };
+        QVERIFY(summaryFor(u"5"_s).endsWith(u"Its current value is unknown."_s));
+
+        QJsonObject report = reportOf(2, {{u"value"_s, u"5"_s}});
+        report.insert(u"keys"_s, QJsonArray{u"value"_s});
+        report.insert(u"form"_s, u"text"_s);
+        m_broker->change(agent, changeTo(u"5"_s), test::noSecret(), report);
+        QVERIFY(summaryFor(u"5"_s).endsWith(u"The secret already has this value."_s));
+        const QString summary = summaryFor(u"6"_s);
+        QVERIFY2(!summary.contains(u"already") && !summary.contains(u"unknown"),
+                 qPrintable(summary));
     }
 };
 
