@@ -4,7 +4,6 @@
 #include "console/requests/submit/set_again.h"
 #include "console/requests/submit/undo_dialog.h"
 #include "console/requests/text/request_words.h"
-#include "console/requests/view/set_members.h"
 #include "console/session/error_text.h"
 #include "console/style/text_style.h"
 #include "console/style/tr.h"
@@ -25,6 +24,18 @@ CardLine lineOfUndo(const AccessRequest &member, const Sentence &note)
     return {.name = tr("Secret"),
             .title = Sentence().add(oneLine(member.shownName()), Emphasis::Mono),
             .note = note};
+}
+
+/// A teammate only sees the members that were written, and can't tell why another one is missing.
+CardLine lineOfMissingMembers(const SetMembers &members)
+{
+    const int missing =
+        members.front().set.value_or(api::RequestSet()).size - static_cast<int>(members.size());
+    return {.name = tr("Other secrets"),
+            .text = missing > 0 ? tr("Can't undo %1 more that may not have been written, or that "
+                                     "you don't have permission to view.")
+                                      .arg(missing)
+                                : QString()};
 }
 
 Sentence skippedNote(const QString &why)
@@ -157,14 +168,14 @@ void UndoSetDialog::showMemberProblem(std::size_t index, const QString &text)
 {
     std::vector<CardLine> lines = m_lines;
     lines[m_undos.at(index).member].note.addItem(oneLine(text), Emphasis::Alarm);
-    m_card->setLines(lines, {lineOfHiddenMembers(m_members)});
+    m_card->setLines(lines, {lineOfMissingMembers(m_members)});
 }
 
 void UndoSetDialog::showPlan()
 {
     m_isChecked = true;
     clearProblem();
-    m_card->setLines(m_lines, {lineOfHiddenMembers(m_members)});
+    m_card->setLines(m_lines, {lineOfMissingMembers(m_members)});
     const int count = static_cast<int>(m_undos.size());
     const int size = m_members.front().set.value_or(api::RequestSet()).size;
     Sentence effect;

@@ -290,8 +290,11 @@ private Q_SLOTS:
     {
         ConsoleFixture fixture;
         SampleShop shop(fixture.broker);
-        const QStringList refs = shop.addSecrets(u"shop/prod/db-"_s, 2);
+        const QStringList refs = shop.addSecrets(u"shop/prod/db-"_s, 3);
         writeSet(fixture, shop, refs);
+        fixture.broker.sql("SET session_replication_role = replica; "
+                           "UPDATE access_requests SET status = 'failed' WHERE effective_ref = '" +
+                           refs[2].toUtf8() + "'; RESET session_replication_role");
         fixture.broker.addUser(u"mia"_s, {u"developer"_s});
         fixture.signIn(u"mia"_s);
         fixture.window().resize(1280, 730);
@@ -313,6 +316,7 @@ private Q_SLOTS:
         press(page, u"undo"_s);
         auto *whole = fixture.dialog<console::UndoSetDialog>();
         expectText(whole, u"Nothing will be written until all 2 are approved."_s);
+        expectText(whole, u"Can't undo 1 more that may not have been written"_s);
         savePicture(whole, u"team-undo"_s);
         confirm(whole);
         QCOMPARE(fixture.broker.count("access_requests WHERE undoes_id IS NOT NULL"), 2);
