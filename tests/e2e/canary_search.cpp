@@ -6,6 +6,7 @@
 #include <QFile>
 #include <QJsonArray>
 #include <QJsonDocument>
+#include <QRegularExpression>
 #include <QStringEncoder>
 
 namespace sb::test {
@@ -46,6 +47,16 @@ std::vector<std::pair<QString, QByteArray>> formsOf(const QByteArray &secret)
             {u"UTF-16 big endian"_s, utf16(secret, QStringConverter::Utf16BE)},
             {u"percent-encoded"_s, secret.toPercentEncoding()},
             {u"JSON-escaped"_s, json.sliced(2, json.size() - 4)}};
+}
+
+bool mentionsLength(const QByteArray &text, int length)
+{
+    const QString digits = QString::number(length);
+    if (digits.size() != 6)
+        qFatal("the length must have six digits: %d", length);
+    const QRegularExpression number(
+        uR"((?<![\w+/.-])%1,?%2(?![\w+/-]))"_s.arg(digits.first(3), digits.last(3)));
+    return QString::fromLatin1(text).contains(number);
 }
 
 void CanarySearch::watch(const QString &name, const QByteArray &secret)

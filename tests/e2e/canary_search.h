@@ -32,6 +32,11 @@ private:
     std::vector<Needle> m_needles;
 };
 
+/// Returns whether the text has this length as a whole number, with or without a thousands
+/// separator. Digits inside an ID, a time or base64 don't count. The length must have six digits,
+/// so that it can't be a port.
+[[nodiscard]] bool mentionsLength(const QByteArray &text, int length);
+
 /// Returns the encodings of a secret by name: plain, hexadecimal, base64 at three offsets, UTF-16
 /// in both byte orders, percent-encoded and JSON-escaped.
 [[nodiscard]] std::vector<std::pair<QString, QByteArray>> formsOf(const QByteArray &secret);

@@ -1,6 +1,7 @@
 // Invariant S4: values, passwords, tokens, agent secrets and data keys pass through all flows. The
-// test then searches tables, write-ahead log, dumps, logs, metrics, audit rows and error answers
-// for them. Planted values prove that the search works.
+// test then searches tables, write-ahead log, dumps, a backup, logs, metrics, audit rows and error
+// answers for them, and for the lengths of hidden values. Planted values prove that the search
+// works.
 #include "shared/crypto/sha256.h"
 #include "tests/e2e/canary_search.h"
 #include "tests/support/fakes/pipeline_issuer.h"
@@ -14,6 +15,7 @@
 
 #include <QJsonArray>
 #include <QJsonDocument>
+#include <QRegularExpression>
 #include <QTemporaryFile>
 #include <QTest>
 
@@ -26,6 +28,26 @@ using test::Reply;
 namespace {
 
 const QString requests = u"/api/v1/requests"_s;
+
+/// The lengths of three hidden values next to plain keys. The first never leaves the store.
+constexpr int storedLength = 213'947;
+constexpr int submittedLength = 224'671;
+constexpr int readLength = 235'381;
+
+QList<int> lengthsIn(const QByteArray &text)
+{
+    QList<int> found{storedLength, submittedLength, readLength};
+    found.removeIf([&](int length) { return !test::mentionsLength(text, length); });
+    return found;
+}
+
+/// Removes `secret_wraps.byte_length`, which follows the algorithm, from a dump. The ciphertext's
+/// size tells the same, so SECURITY.md doesn't hide sizes from those who can read the database.
+QByteArray withoutLengthsOfWraps(const QByteArray &dump)
+{
+    static const QRegularExpression column(uR"(AES-256-GCM(', |\t)\d+)"_s);
+    return QString::fromLatin1(dump).remove(column).toLatin1();
+}
 
 QByteArray target(const QByteArray &ref, const QByteArray &more)
 {
@@ -86,13 +108,28 @@ pid_t startWithCores(const QString &name, const QByteArrayList &arguments,
     ::_exit(127);
 }
 
+QByteArray outputOf(const QString &program, const QStringList &arguments)
+{
+    QProcess process;
+    process.start(program, arguments);
+    if (!process.waitForFinished(test::deadlineMs) || process.exitCode() != 0)
+        qFatal("%s: %s", qPrintable(program), process.readAllStandardError().constData());
+    return process.readAllStandardOutput();
+}
+
 QByteArray dumpOf(const QString &url)
 {
-    QProcess dump;
-    dump.start(u"pg_dump"_s, {u"--inserts"_s, u"--no-owner"_s, u"-d"_s, url});
-    if (!dump.waitForFinished(test::deadlineMs) || dump.exitCode() != 0)
-        qFatal("pg_dump: %s", dump.readAllStandardError().constData());
-    return dump.readAllStandardOutput();
+    return outputOf(u"pg_dump"_s, {u"--inserts"_s, u"--no-owner"_s, u"-d"_s, url});
+}
+
+/// Makes a backup and returns it as SQL, because the file is compressed.
+QByteArray backupOf(const QString &url)
+{
+    const QTemporaryDir directory;
+    const QString file = directory.filePath(u"backup.dump"_s);
+    outputOf(u"env"_s, {u"DATABASE_URL="_s + url,
+                        qEnvironmentVariable("SB_SOURCE_DIR") + u"/scripts/backup"_s, file});
+    return outputOf(u"pg_restore"_s, {u"--file=-"_s, file});
 }
 
 } // namespace
@@ -110,7 +147,8 @@ private Q_SLOTS:
     void runPipelineLoginsWithCanaryTokens();
     void invalidCallsWithCanaryValuesAreRefused();
     void responsesAndMetricsContainNoCanaries();
-    void databaseDumpContainsNoCanaries();
+    void dumpAndBackupContainNoCanaries();
+    void searchFindsOnlyWholeLengths();
     void searchFindsPlantedCanary();
     void filesAndLogsContainNoCanaries();
     void crashWritesNoCoreDump();
@@ -360,10 +398,19 @@ void TestCanary::plainValuesAppearOnlyWhereTheyAreShown()
         }
         return jsonText(value);
     };
+    const auto ofLength = [&](int length) {
+        const QByteArray value = canary("sized").leftJustified(length, 'x');
+        for (CanarySearch *each : {&hidden, &m_search}) {
+            each->watch(u"start of a long value"_s, canary("sized"));
+            each->watch(u"digest of a long value"_s, crypto::sha256(value));
+        }
+        return jsonText(value);
+    };
     const auto settings = [&](const QByteArray &name) -> QByteArray {
-        return R"({"LEVEL":)" + watched(plain, "plain-level-of-" + name + "-4c1e") +
-               R"(,"TOKEN":)" + watched(hidden, "hidden-token-of-" + name + "-77d2") +
-               R"(,"DB_URL":)" + watched(hidden, "pg://app:password-of-" + name + "-e09b@db") + "}";
+        return R"({"SUBMITTED":)" + ofLength(submittedLength) + R"(,"LEVEL":)" +
+               watched(plain, "plain-level-of-" + name + "-4c1e") + R"(,"TOKEN":)" +
+               watched(hidden, "hidden-token-of-" + name + "-77d2") + R"(,"DB_URL":)" +
+               watched(hidden, "pg://app:password-of-" + name + "-e09b@db") + "}";
     };
     QByteArray shown;
     QByteArray others;
@@ -381,7 +428,17 @@ void TestCanary::plainValuesAppearOnlyWhereTheyAreShown()
     };
     const QString developer = u"developer"_s;
     const QString approver = u"approver"_s;
+    QFile staging(m_fixture->filePath(u"c/staging"_s));
+    QVERIFY(staging.open(QIODevice::WriteOnly));
+    staging.write(R"({"STORED":)" + ofLength(storedLength) + R"(,"READ":)" + ofLength(readLength) +
+                  "}");
+    staging.close();
     carryOut({}, target("c/staging", R"(,"key_values":)" + settings("staging")), u"executed"_s);
+    const QString read =
+        u"/requests/"_s +
+        carryOut(u"/read"_s, target("c/staging", R"(,"target_keys":["READ"])"), u"executed"_s);
+    call(others, "GET", read, approver);
+    call(others, "GET", read + u"/wraps"_s, developer);
     carryOut({}, target("c/prod", R"(,"key_values":)" + settings("prod")), u"executed"_s);
     const QJsonObject change = call(others, "POST", u"/requests"_s, developer,
                                     target("c/prod", R"(,"key_values":)" + settings("change")))
@@ -413,6 +470,7 @@ void TestCanary::plainValuesAppearOnlyWhereTheyAreShown()
     call(others, "GET", request, approver);
     call(others, "GET", secret + u"/history"_s, developer);
     QCOMPARE(hidden.in(u"responses"_s, shown + others), QStringList());
+    QCOMPARE(lengthsIn(shown + others), QList<int>());
     QCOMPARE(plain.in(u"responses that show no values"_s, others), QStringList());
 }
 
@@ -515,6 +573,7 @@ void TestCanary::responsesAndMetricsContainNoCanaries()
     const Reply metrics = m_fixture->call("GET", u"/metrics"_s, {});
     QVERIFY(metrics.body.contains("http"));
     QCOMPARE(m_search.in(u"metrics"_s, metrics.body), QStringList());
+    QCOMPARE(lengthsIn(metrics.body), QList<int>());
     for (const QString &path :
          {u"/api/v1/audit-events?limit=1000"_s, u"/api/v1/jobs?limit=1000"_s,
           u"/api/v1/requests?limit=1000"_s, u"/api/v1/agents"_s, u"/api/v1/secrets?limit=1000"_s,
@@ -523,15 +582,33 @@ void TestCanary::responsesAndMetricsContainNoCanaries()
         QCOMPARE(reply.status, 200);
         QVERIFY(reply.body.size() > 200);
         QCOMPARE(m_search.in(path, reply.body), QStringList());
+        QVERIFY2(lengthsIn(reply.body).isEmpty(), qPrintable(path));
     }
 }
 
-void TestCanary::databaseDumpContainsNoCanaries()
+void TestCanary::dumpAndBackupContainNoCanaries()
 {
     const QByteArray dump = ownerDump();
     QVERIFY(dump.contains("INSERT INTO public.secret_wraps"));
     QVERIFY(dump.contains("INSERT INTO public.audit_events"));
-    QCOMPARE(m_search.in(u"dump"_s, dump), QStringList());
+    const QByteArray backup = backupOf(m_fixture->databaseUrl());
+    QVERIFY(backup.contains("\twrap.create\t"));
+    for (const auto &[place, text] : {std::pair(u"dump"_s, dump), std::pair(u"backup"_s, backup)}) {
+        QCOMPARE(m_search.in(place, text), QStringList());
+        // The one column that holds lengths shows that the search finds them in real data.
+        QCOMPARE(lengthsIn(text), (QList{submittedLength, readLength}));
+        QCOMPARE(lengthsIn(withoutLengthsOfWraps(text)), QList<int>());
+    }
+}
+
+void TestCanary::searchFindsOnlyWholeLengths()
+{
+    for (const char *text :
+         {R"({"size":213947})", R"("213947")", "It has 213,947 bytes.", "length=213947."})
+        QVERIFY2(test::mentionsLength(text, storedLength), text);
+    for (const char *text : {"12:00:00.213947Z", "12:00:00.213947+00", "a0213947-", "2139470",
+                             "QQ+213947/A", "QQ-213947_A"})
+        QVERIFY2(!test::mentionsLength(text, storedLength), text);
 }
 
 /// The search finds a planted value in every place and encoding.
@@ -576,6 +653,7 @@ void TestCanary::filesAndLogsContainNoCanaries()
     m_fixture->stopAgent();
     m_fixture->stopServer();
     QVERIFY(m_fixture->logs().contains("request"));
+    QCOMPARE(lengthsIn(m_fixture->logs()), QList<int>());
     // These files may contain secrets: generated passwords are stored in `keys`, the ready file and
     // the first terminal output. The provider's files contain the values themselves.
     const QStringList rightPlaces{u"/server/keys/"_s, u"/files/"_s, u"/ready.json"_s,

@@ -15,6 +15,7 @@ endforeach()
 sb_add_test(platform/http/tst_http_abuse ${server} LABELS long threads)
 sb_add_test(identity/login/tst_login_timing ${server} LABELS serial)
 sb_add_test(app/tst_time_limits ${server} LABELS serial)
+sb_add_test(requests/plain/tst_plain_messages ${server} sb_test_e2e)
 sb_add_other_tests(${server})
 foreach(test tst_agent_certificates tst_archive tst_dependency_checks tst_documented_responses tst_init tst_kms_routes tst_openapi
         tst_provider_commands tst_reach_gains tst_refused_settings tst_restore tst_server_commands tst_stock_postgres tst_trial tst_upgrade)

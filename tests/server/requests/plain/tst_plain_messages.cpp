@@ -1,7 +1,10 @@
-// Notifications, events and archives contain no values, not even those of plain keys.
+// Notifications, events and archives contain no values, not even those of plain keys, and no
+// digests or lengths.
 #include "server/maintenance/archive_repository.h"
 #include "server/notifications/notification_outbox.h"
 #include "server/notifications/notification_text.h"
+#include "shared/crypto/sha256.h"
+#include "tests/e2e/canary_search.h"
 #include "tests/server/requests/confirm/decision_broker.h"
 #include "tests/support/broker/event_reader.h"
 #include "tests/support/broker/notified_workflows.h"
@@ -18,11 +21,14 @@ namespace {
 
 /// Every value contains this.
 const QString marker = u"canary"_s;
+constexpr int hiddenLength = 213'947;
+const QString newValue = u"new-%1"_s.arg(marker);
+const QString storedValue = u"stored-%1"_s.arg(marker);
+const QString hiddenValue = marker.leftJustified(hiddenLength, u'x');
 
 QJsonObject settingsOf(const QString &ref, QJsonObject more = {})
 {
-    more.insert(u"key_values"_s, QJsonObject{{u"LEVEL"_s, u"new-%1"_s.arg(marker)},
-                                             {u"TOKEN"_s, u"hidden-%1"_s.arg(marker)}});
+    more.insert(u"key_values"_s, QJsonObject{{u"LEVEL"_s, newValue}, {u"TOKEN"_s, hiddenValue}});
     return test::SecretFixture::patchOf(ref, {}, more);
 }
 
@@ -30,7 +36,7 @@ QJsonObject reportOf(int version)
 {
     QJsonObject secret = test::secretWith(version, {u"LEVEL"_s, u"TOKEN"_s});
     secret.insert(u"plain_values"_s, QJsonArray{QJsonObject{{u"key_name"_s, u"LEVEL"_s},
-                                                            {u"text"_s, u"stored-%1"_s.arg(marker)},
+                                                            {u"text"_s, storedValue},
                                                             {u"type"_s, u"string"_s}}});
     return secret;
 }
@@ -128,8 +134,18 @@ private Q_SLOTS:
         QCOMPARE(all.size(), 5);
         // The message about a set may link to only one of its members.
         all.removeAt(3);
+        test::CanarySearch digests;
+        for (const QString &value : {newValue, storedValue, hiddenValue})
+            digests.watch(u"digest of "_s + value.left(20), crypto::sha256(value.toUtf8()));
+        const QByteArray planted = " " + QByteArray::number(hiddenLength) + " " +
+                                   crypto::sha256(hiddenValue.toUtf8()).toHex();
         for (const auto &[place, text] : places.asKeyValueRange()) {
             QVERIFY2(!text.contains(marker), qPrintable(place));
+            const QByteArray bytes = text.toUtf8();
+            QCOMPARE(digests.in(place, bytes), QStringList());
+            QVERIFY2(!test::mentionsLength(bytes, hiddenLength), qPrintable(place));
+            QVERIFY(!digests.in(place, bytes + planted).isEmpty());
+            QVERIFY(test::mentionsLength(bytes + planted, hiddenLength));
             for (const QString &id : std::as_const(all))
                 QVERIFY2(text.contains(id), qPrintable(place + u" lacks "_s + id));
         }
