@@ -261,7 +261,11 @@ void KeyValueEditor::restore()
                       [](const KeyRow *each) { return each->parent()->children().indexOf(each); });
     row->show();
     completeRows();
-    row->setFocus();
+    // If the key is filled in, the user types the value next, which must not end up in the name.
+    if (row->is(Kind::Value) && !row->name().isEmpty())
+        row->focusValue();
+    else
+        row->setFocus();
     offerRestore();
     Q_EMIT edited();
 }

@@ -526,6 +526,7 @@ private Q_SLOTS:
         ConsoleFixture::click(restore);
         QCOMPARE(keys.keys(), QStringList({u"K"_s, u"L"_s}));
         QCOMPARE(first(), "typed");
+        QCOMPARE(keys.focusWidget(), value);
         // Locking also wipes what was removed.
         QTest::keyClick(value, Qt::Key_X);
         bins.front()->click();
