@@ -60,8 +60,7 @@ export function canRepeatSet(members) {
 
 /** @param {SetMember[]} members */
 export async function openSetForm(members) {
-  handedOverSet = {secrets: new Map(members.map((each) => [each.secret_id ?? '', draftOf(each).keys])),
-    justification: members[0].justification, isSet: true};
+  handedOverSet = {secrets: new Map(members.map((each) => [each.secret_id ?? '', draftOf(each).keys])), justification: members[0].justification};
   await navigate('new');
   handedOverSet = undefined;
 }

@@ -75,8 +75,11 @@ function keyRow(first, known, impliedKey, drop) {
     keyName,
     state,
     isRemoved: () => kind.value === 'remove',
+    isTyped: () => kind.value === 'type',
     isAsked: () => kind.value === 'ask',
     hide: value.hide,
+    /** Never focus a key that is already filled in: the user would type the value next, and it would become part of the name. */
+    focusValue: () => value.input.focus(),
     hasValue: () => !value.isEmpty(),
     element: h('li', {}, h('div', {class: 'key-line'}, field('Key', key, state),
       button('×', drop, {'class': 'quiet drop', 'aria-label': 'Leave this key out', 'title': 'Leave this key out'})),
@@ -160,7 +163,7 @@ export function keyRows(first, changed) {
     return row;
   }
 
-  function paste() {
+  async function paste() {
     const text = hiddenText(4);
     text.required = true;
     const fault = faultLine();
@@ -169,7 +172,7 @@ export function keyRows(first, changed) {
       setText(fault, '');
     }, (message) => setText(fault, message));
     const fields = [h('div', {}, field('Lines', text, 'One KEY=value per line. Keys with the same name will be replaced.'), load), fault];
-    return ask({title: 'Paste .env', fields, submit: 'Add keys', action: () => {
+    const isAdded = await ask({title: 'Paste .env', fields, submit: 'Add keys', action: () => {
       const {keys, unread, wrapped} = readEnv(text.value);
       if (keys.length === 0 || unread.length > 0) {
         text.classList.remove('masked');
@@ -185,17 +188,23 @@ export function keyRows(first, changed) {
       keys.forEach(add);
       changed();
     }});
+    if (isAdded) focusMissingValue();
+  }
+
+  function focusMissingValue() {
+    rows.find((row) => row.key.value && row.isTyped() && !row.hasValue())?.focusValue();
   }
 
   /**
-   * Puts the name in the first row without a key, adding a row if necessary. Returns that row's key field.
+   * Puts the name in the first row without a key, adding a row if necessary. Returns that row.
    * @param {string} name
    */
   function take(name) {
-    const {key} = rows.find((row) => !row.key.value) ?? add({key: ''});
-    key.value = name;
+    const row = rows.find((each) => !each.key.value) ?? add({key: ''});
+    row.key.value = name;
+    if (document.activeElement === row.key) row.focusValue();
     changed();
-    return key;
+    return row;
   }
 
   const element = h('fieldset', {}, legend, h('p', {class: 'hint for-reads'}, 'Optional. Leave empty for all keys.'), list, known,
@@ -220,13 +229,14 @@ export function keyRows(first, changed) {
       const names = preview?.secret_keys ?? [];
       update(known, ...names.map((value) => h('option', {value})));
       const unused = names.filter((name) => !rows.some((row) => row.key.value === name)).slice(0, maxKeyButtons);
-      update(offers, ...unused.map((name) => button(visible(name), () => take(name).focus(), {'aria-label': `Add ${visible(name)}`})));
+      update(offers, ...unused.map((name) => button(visible(name), () => take(name).focusValue(), {'aria-label': `Add ${visible(name)}`})));
       const changes = new Map(preview?.key_changes.keys.map((each) => [each.key_name, each]));
       for (const row of rows) fill(row.state, ...keyState(changes.get(row.keyName())));
       update(plainNote, preview?.plain_text && h('p', {class: 'remark accent'}, visible(preview.plain_text)));
       setText(summary, keySummary(preview?.key_changes));
     },
     take,
+    focusMissingValue,
     clear: () => rows.forEach(drop),
     hasValues: () => rows.some((row) => row.hasValue()),
     hide() {

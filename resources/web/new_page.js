@@ -238,6 +238,10 @@ export function newPage() {
   return {
     title,
     content: [h('div', {class: 'narrow'}, heading(title), element)],
+    // Don't focus a value on a phone, where the keyboard would cover the form.
+    opened() {
+      if ((first.ref || first.secretId) && !matchMedia('(pointer: coarse)').matches) keys.focusMissingValue();
+    },
     async refresh() {
       if (isFirstLoad && first.secretId) await chooseLinked(first.secretId);
       // Ignore an invalid name here. Submitting the form shows what is wrong with it.

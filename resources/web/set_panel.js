@@ -25,6 +25,18 @@ const hasOwnApproval = ({status, approvals}) => status === 'pending' && Boolean(
 export const sharedWarnings = ({concerns}) => concerns.filter((each) => each.kind === 'warning' && each.request_ids.length > 1);
 
 /**
+ * Returns the set's comments and earlier rejections, except for the comments that the member's own remarks show.
+ * @param {WholeSet} whole
+ * @param {SetMember} member
+ */
+function setComments({concerns}, {id, correction, colleague_comments: latest = []}) {
+  const own = [...latest, ...correction?.comments ?? []];
+  const isShownBelow = (/** @type {DecisionConcern} */ {level, quote, request_ids: ids}) =>
+    level === 'warning' && ids.includes(id) && own.some(({text}) => text === quote);
+  return concerns.filter((each) => each.kind === 'comment' && each.level !== 'info' && !isShownBelow(each));
+}
+
+/**
  * @param {SetMember} member
  * @param {SetMember[]} members
  * @param {boolean} isCurrent
@@ -81,11 +93,10 @@ export function setPanel() {
       const countOf = (/** @type {string} */ text) => failures.filter((each) => each === text).length;
       update(list, ...members
         .map((each) => memberItem(each, members, each.id === request.id, countOf(failureText(each)) === 1 ? failureText(each) : '')));
-      const otherComments = whole.concerns.filter((each) => each.kind === 'comment' && each.level !== 'info' && !each.request_ids.includes(request.id));
       update(below, hidden > 0 && h('p', {class: 'hint'}, `This set has ${counted(hidden, 'more secret')} that you don't have permission to view.`),
         ...[...new Set(failures)].filter((text) => countOf(text) > 1)
           .map((text) => h('div', {class: 'remark bad'}, h('strong', {}, `For ${countOf(text)} secrets`), h('p', {}, text))),
-        ...[...otherComments, ...sharedWarnings(whole)].map(concernRemark));
+        ...[...setComments(whole, request), ...sharedWarnings(whole)].map(concernRemark));
       // Scroll to the current member, unless that could hide a failure or a concern at the top.
       const current = /** @type {HTMLElement | null} */ (list.querySelector('[aria-current]'));
       const isRoutine = failures.length === 0 && whole.concerns.every((each) => each.level === 'info');

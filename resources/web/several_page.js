@@ -31,6 +31,9 @@ function whyLeftOut(secret) {
   return why && `${visible(secret.secret_name)} was skipped. ${why}`;
 }
 
+/** @param {Change['part'][]} parts */
+const asksOthers = (parts) => parts.some((part) => part.keys.asksOthers());
+
 /** @returns {Page} */
 export function severalPage() {
   const first = severalDraft();
@@ -41,6 +44,7 @@ export function severalPage() {
   /** @type {Promise<void> | undefined} */
   let loading;
   let isClosed = false;
+  let wantsSet = true;
   const inState = (/** @type {PartState} */ state) => parts.filter((part) => part.state() === state);
   const statusLine = h('p', {class: 'note good', role: 'status', tabindex: -1});
   const leftOut = h('div', {class: 'remarks'});
@@ -48,7 +52,10 @@ export function severalPage() {
   const demands = h('strong');
   const justification = h('textarea', {name: 'justification', rows: 2, maxlength: 4000, autocomplete: 'off'}, first.justification);
   const togetherHint = h('p', {class: 'hint', id: newId()});
-  const together = h('input', {'type': 'checkbox', 'name': 'together', 'checked': first.isSet, 'aria-describedby': togetherHint.id, 'onchange': changed});
+  const together = h('input', {'type': 'checkbox', 'name': 'together', 'aria-describedby': togetherHint.id, 'onchange': () => {
+    wantsSet = together.checked;
+    changed();
+  }});
   const togetherField = h('div', {}, h('label', {class: 'choice'}, together, 'Decide together'), togetherHint);
   const sets = setSubmitter();
   const shared = h('div', {class: 'remarks'},
@@ -75,7 +82,7 @@ export function severalPage() {
     if (inState('sent').length > 0 || open.some((part) => part.mayExist())) return 'Not available after some of the requests were sent separately.';
     if (open.some((part) => part.home !== open[0].home)) return 'Only available for secrets in the same store and environment.';
     // If the option is already selected, keep it, so that the secrets aren't submitted separately by surprise. The server will refuse the set.
-    return !together.checked && open.some((part) => part.keys.asksOthers()) && 'Not available if you ask someone else for a value.';
+    return !together.checked && asksOthers(open) && 'Not available if you ask someone else for a value.';
   }
 
   const isSet = () => together.checked && !togetherField.hidden;
@@ -85,8 +92,8 @@ export function severalPage() {
     const whyNot = whyNoSet(open);
     togetherField.hidden = open.length < 2;
     together.disabled = Boolean(whyNot);
-    if (whyNot) together.checked = false;
-    setText(togetherHint, whyNot || togetherEffect);
+    together.checked = wantsSet && !whyNot;
+    setText(togetherHint, whyNot || (asksOthers(open) ? 'Deselect this option to ask someone else for a value.' : togetherEffect));
     // Clear the error once no secret is left, because the last one may have been left out after it was refused.
     if (open.length === 0) setText(fault, '');
     statusLine.className = `note ${failedNames() ? 'bad' : 'good'}`;

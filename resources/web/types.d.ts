@@ -542,5 +542,4 @@ interface SeveralDraft {
   /** The keys of each secret, by its ID. */
   secrets: Map<string, DraftKey[]>;
   justification?: string;
-  isSet?: boolean;
 }

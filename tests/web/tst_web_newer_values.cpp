@@ -110,6 +110,7 @@ private Q_SLOTS:
         person.expect(uR"((all('[name=value]')[0].value = 'own-4417',
             all('[name=value]')[0].dispatchEvent(new Event('input', {bubbles: true}))))"_s);
         paste(person);
+        person.press(u"Decide together"_s);
         person.press(u"Create 2 requests"_s);
         person.see(refs[1] + u": Someone else"_s);
         QCOMPARE(pendingCount(), 0);

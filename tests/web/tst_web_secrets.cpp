@@ -158,9 +158,10 @@ private Q_SLOTS:
         person.type(u"Reason"_s, u"OPS-900: overdue"_s);
         person.expect(typeOwnValues);
         person.checkLayout(u"work-form"_s);
+        person.press(u"Decide together"_s);
         person.press(u"Create 6 requests"_s);
         person.see(u"You created 6 requests."_s);
-        QCOMPARE(person.inputs, 4);
+        QCOMPARE(person.inputs, 5);
         person.expect(u"!front.querySelector('[name=value]')"_s);
         person.checkLayout(u"work-form-sent"_s);
         QCOMPARE(broker().count("access_requests WHERE justification = 'OPS-900: overdue'"), 6);
@@ -185,6 +186,7 @@ private Q_SLOTS:
         person.see(u"One of the linked secrets does not exist"_s);
         person.expect(haveTexts(u"[name=key]"_s, u"value"_s, u"PASSWORD,PIN"_s));
         person.type(u"Reason"_s, u"OPS-901"_s);
+        person.press(u"Decide together"_s);
         person.expect(typeOwnValues);
         person.select(u"Value source"_s, u"Ask"_s);
         person.type(u"Colleague"_s, u"unknown@example.org"_s);
@@ -205,6 +207,7 @@ private Q_SLOTS:
                 m_vault->idOf(u"shop/staging/service-%1"_s.arg(number)));
         test::Visitor &person = visit(u"developer"_s, link);
         person.type(u"Reason"_s, u"OPS-902"_s);
+        person.press(u"Decide together"_s);
         person.expect(u"all('[name=value]').length === 4 && "_s + typeOwnValues);
         // The server takes every request, but its answers about the secret `lost` do not arrive.
         person.browser.evaluate(uR"(
@@ -240,6 +243,7 @@ private Q_SLOTS:
                                       m_vault->idOf(u"shop/staging/service-16"_s),
                                       m_vault->idOf(u"shop/staging/service-17"_s)));
         person.type(u"Reason"_s, u"OPS-903"_s);
+        person.press(u"Decide together"_s);
         person.expect(u"all('[name=value]').length === 2 && "_s + typeOwnValues);
         // The first request waits until the person has left.
         person.browser.evaluate(uR"(

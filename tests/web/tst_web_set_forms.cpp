@@ -63,8 +63,8 @@ private Q_SLOTS:
         const QStringList refs = addSecrets(u"shop/prod/form-"_s, 3);
         test::Visitor &person = fillForm(refs, u"OPS-850"_s);
         const QByteArray made = "access_requests WHERE justification = 'OPS-850'";
-        person.press(u"Decide together"_s);
         person.select(u"Value source"_s, u"Ask"_s);
+        person.see(u"Deselect this option to ask someone else for a value."_s);
         person.press(u"Create a set of 3"_s);
         person.see(u"Nothing was submitted. Fix or leave out shop/prod/form-3."_s);
         person.expect(
@@ -80,6 +80,33 @@ private Q_SLOTS:
         person.see(u"Sven Okafor wants to change 3 secrets in shop/prod."_s);
         QCOMPARE(broker().count(made + " AND set_size = 3"), 3);
         person.expect(u"String(posts) === 'check,check,request-sets'"_s);
+    }
+
+    void focusGoesToTheValueOnceTheKeyIsFilledIn()
+    {
+        test::PlayedStore store(broker(), u"focus"_s,
+                                {{u"focus/a"_s, {{u"PIN"_s}}}, {u"focus/b"_s, {{u"A"_s, u"B"_s}}}});
+        const QString link = u"/new?secret="_s + store.idOf(u"focus/a"_s);
+        const QString isAtValueOf = uR"(document.activeElement.name === 'value' &&
+            document.activeElement.closest('li').querySelector('[name=key]').value === '%1')"_s;
+        test::Visitor &person =
+            visit(link + u"&secret="_s + store.idOf(u"focus/b"_s), u"developer"_s);
+        // A secret's only key is filled in when the agent reports it.
+        person.expect(u"(all('[name=key]')[0].focus(), true)"_s);
+        person.expect(u"all('.part').every((part) => part.innerText.includes('an agent'))"_s);
+        store.work();
+        person.expect(isAtValueOf.arg(u"PIN"_s));
+        // The first key takes the empty row, and the second gets a new one.
+        for (const QString &key : {u"A"_s, u"B"_s}) {
+            person.press(u"Add "_s + key);
+            person.expect(isAtValueOf.arg(key));
+        }
+        person.open(m_fixture->directUrl + link + u"&key=PIN"_s);
+        person.expect(isAtValueOf.arg(u"PIN"_s));
+        person.press(u"Paste .env…"_s);
+        person.type(u"Lines"_s, u"PIN=4711\nC=\"unclosed"_s);
+        person.press(u"Add keys"_s);
+        person.expect(isAtValueOf.arg(u"C"_s));
     }
 
     void secretsStaySelectedAcrossSearches()
@@ -98,7 +125,6 @@ private Q_SLOTS:
         }
         person.checkLayout(u"set-selection"_s);
         person.press(u"Change 2 secrets…"_s);
-        person.press(u"Decide together"_s);
         person.see(u"Create a set of 2"_s);
         person.expect(u"all('.part h2').map((each) => each.innerText.at(-1)).join() === '1,3'"_s);
     }
@@ -113,7 +139,6 @@ private Q_SLOTS:
                 const reply = await real(url, options);
                 return url.href.endsWith('/request-sets') && !window.isOnline ? Promise.reject(new TypeError()) : reply;
             };)"_s);
-        person.press(u"Decide together"_s);
         person.press(u"Create a set of 3"_s);
         person.see(u"The set may or may not have been submitted."_s);
         QCOMPARE(broker().count(made), 3);
@@ -132,7 +157,6 @@ private Q_SLOTS:
         test::Visitor &person = fillForm(addSecrets(u"shop/prod/late-"_s, 3), u"OPS-853"_s);
         person.browser.evaluate(uR"(window.intercept = (verb) =>
             verb === 'check' ? Response.json({members: [{}, {}, {}]}) : undefined)"_s);
-        person.press(u"Decide together"_s);
         person.select(u"Value source"_s, u"Ask"_s);
         person.press(u"Create a set of 3"_s);
         person.see(u"Nothing was submitted. Fix or leave out shop/prod/late-3."_s);
@@ -154,7 +178,6 @@ private Q_SLOTS:
         person.press(u"Paste .env…"_s);
         person.type(u"Lines"_s, lines + u"Z_PASS=changeme"_s);
         person.press(u"Add keys"_s);
-        person.press(u"Decide together"_s);
         person.press(u"Create a set of 2"_s);
         person.press(u"Write empty values"_s);
         person.see(u"shop/prod/pasted-2 Z_PASS: looks like a placeholder"_s);
@@ -174,7 +197,6 @@ private Q_SLOTS:
         person.type(u"Reason"_s, u"OPS-855"_s);
         person.expect(typeValues.arg(2));
         // `press` would wait for the keys, but the agent only reports them during the submission.
-        person.expect(u"(all('[name=together]')[0].click(), true)"_s);
         person.expect(u"!front.querySelector('form').requestSubmit()"_s);
         person.expect(u"posts.includes('check')"_s);
         store.work();
@@ -191,7 +213,7 @@ private Q_SLOTS:
             input.value = '';
             return input.dispatchEvent(new Event('input', {bubbles: true}));
         }))"_s);
-        person.press(u"Create 3 requests"_s);
+        person.press(u"Create a set of 3"_s);
         person.see(u"“PASSWORD” in shop/prod/empty-2\n“PASSWORD” in shop/prod/empty-3"_s);
         person.checkLayout(u"several-empty"_s);
     }
@@ -200,6 +222,7 @@ private Q_SLOTS:
     {
         const QStringList refs = addSecrets(u"shop/prod/reason-"_s, 2);
         test::Visitor &person = fillForm(refs, u"The vendor sent tulip-4711"_s);
+        person.press(u"Decide together"_s);
         person.type(u"Value"_s, u"tulip-4711"_s);
         // The server refuses this key before it compares the value with the reason.
         person.type(u"Key"_s, QString(300, u'K'));
@@ -222,6 +245,8 @@ private Q_SLOTS:
         person.checkLayout(u"several-no-set"_s);
         person.press(u"Leave out shop/prod/db"_s);
         person.press(u"Leave out"_s);
+        person.see(u"Create a set of 2"_s);
+        person.press(u"Decide together"_s);
         person.select(u"Value source"_s, u"Ask"_s);
         person.see(u"Not available if you ask someone else for a value."_s);
         person.select(u"Value source"_s, u"Enter"_s);
@@ -249,6 +274,10 @@ private Q_SLOTS:
         QCOMPARE(broker().count("access_requests WHERE status = 'pending' AND set_size = 2 AND "
                                 "justification = 'OPS-840: release 4.2'"),
                  2);
+
+        visit(person.browser.evaluate(u"return location.pathname"_s).toString())
+            .expect(u"/rejected an earlier request.*Not today/s"
+                    u".test(all('.whole-set .comment.bad')[0].innerText)"_s);
     }
 
     void writtenSetIsUndoneAsANewSet()
