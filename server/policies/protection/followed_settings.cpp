@@ -37,7 +37,7 @@ public:
     FollowedWorkflow run()
     {
         followRoles();
-        followMember(u"reminder"_s, &Workflow::remindAfterSeconds);
+        followMember(u"reminders"_s, &Workflow::remindAfterSeconds);
         if (m_before.emergencyRoleId != m_after.emergencyRoleId) {
             Workflow next = own();
             next.emergencyRoleId = m_after.emergencyRoleId;
