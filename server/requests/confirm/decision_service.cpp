@@ -439,6 +439,11 @@ DecisionService::decide(const domain::CallContext &call, const api::DecisionInpu
                 return failure(ErrorCode::PreconditionFailed,
                                u"A secret has just been changed. Review it before you continue."_s,
                                u"/seen"_s);
+            // sbctl prints a single request as JSON, so it gets the fields that batches leave out.
+            if (ids.size() == 1)
+                return m_query.details(tx, call, ids.front()).transform([](AccessRequest one) {
+                    return Decided{std::move(one)};
+                });
             Decided decided;
             for (AccessRequest &one :
                  m_query.detailsOfMany(tx, call.actor, {ids.begin(), ids.end()}))

@@ -113,6 +113,15 @@ private Q_SLOTS:
         QCOMPARE(approve(itemIds(shown), seeing(shown)).status, 200);
     }
 
+    void singleRequestIsReturnedInFull()
+    {
+        const QString first = m_broker->submitId(changeOf(u"dev/a"_s));
+        const QString id = m_broker->submitId(changeOf(u"dev/a"_s, {{u"corrects_id"_s, first}}));
+        const QJsonValue decided = QJsonDocument::fromJson(approve({id}).body)[0];
+        QVERIFY(decided[u"correction"].isObject());
+        QCOMPARE(decided[u"correction"], m_broker->request(id).value(u"correction"));
+    }
+
     void tokenIsCheckedForMemberThatNoLongerNeedsTheVote()
     {
         const QStringList ids = m_broker->submitSet(m_refs);
