@@ -81,6 +81,9 @@ int showRows(Session &session, const Decision &decision, const Requests &sent,
     RequestSeries series(session, decision.words.done);
     if (isSet)
         series.printOnlyFailures();
+    // The question counts an approval against the whole set, so the result does too.
+    if (isSet && decision.isApproval())
+        series.countAgainstSet(decision.mainRequest().set->size);
     const bool isPossible = !decision.decidable().empty();
     const bool isOffered = isSet && decision.include != api::Inclusion::None && isPossible;
     for (const api::DecisionItem &item : decision.preview.items) {

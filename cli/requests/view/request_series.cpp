@@ -128,8 +128,10 @@ void RequestSeries::keepFirstFailure(int exitCode)
 int RequestSeries::end()
 {
     const QString verb = m_done == "withdrawn"_L1 ? u"withdrew"_s : m_done;
+    const QString total = m_setSize > m_rows.size() ? u"the set's %1 requests"_s.arg(m_setSize)
+                                                    : QString::number(m_rows.size());
     if (!isForPrograms(m_session))
-        print(u"You %1 %2 of %3."_s.arg(verb).arg(m_successes).arg(m_rows.size()));
+        print(u"You %1 %2 of %3."_s.arg(verb, QString::number(m_successes), total));
     else
         (void)m_session.showList(m_rows, {{u"ID"_s, u"id"_s},
                                           {u"RESULT"_s, u"result"_s},

@@ -22,6 +22,9 @@ public:
     /// Suppresses success messages. Used for sets, whose members were just listed.
     void printOnlyFailures() { m_printsSuccesses = false; }
 
+    /// Makes the summary count the whole set, if the results don't cover all of its members.
+    void countAgainstSet(qsizetype size) { m_setSize = size; }
+
     /// Submits a request with `call`, unless an earlier failure showed that it can't succeed.
     void send(const QString &secret, const Call &call);
     void addDecided(const api::AccessRequest &request);
@@ -42,6 +45,7 @@ private:
     QString m_done;
     QJsonArray m_rows;
     int m_successes = 0;
+    qsizetype m_setSize = 0;
     int m_exitCode = exit_codes::done;
     bool m_isOver = false;
     bool m_printsSuccesses = true;

@@ -376,7 +376,7 @@ places:
         QVERIFY2(!shown.contains(u"in this set need"), qPrintable(shown));
         VERIFY_MATCH(
             shown,
-            u"You approved 1 of 1.\n1 request that you just approved still needs someone else's"_s);
+            u"You approved 1 of the set's 3 requests.\n1 request that you just approved still needs someone else's"_s);
     }
 };
 
