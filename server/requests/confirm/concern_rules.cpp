@@ -66,7 +66,10 @@ Concern warningConcern(const DecisionFacts &facts, const Candidate &candidate, q
     const bool isMistake = level == "danger"_L1 && !ordinary.contains(code);
     concern.weight = isMistake ? Weight::Danger : Weight::Warning;
     concern.fact = code + u' ' + concern.shown.text;
-    concern.shown.stopsScripts = isMistake && isDecisive(facts, candidate);
+    // Except for an undo, `changed_since` is what becomes of `other_request_waits` once that other
+    // request has been written, so scripts can still approve changes one after the other.
+    const bool isQueuedChange = code == "changed_since"_L1 && !request.undoesId;
+    concern.shown.stopsScripts = isMistake && !isQueuedChange && isDecisive(facts, candidate);
     if (isAboutOverwrite(code)) {
         // A second newer value has the same text as the first.
         concern.fact += QString::number(request.newerValuesUntil.micros);
@@ -147,7 +150,8 @@ Concern remarkConcern(const DecisionFacts &facts, const Remark &remark, const QU
                               .text = introductionOf(remark, facts.callerId),
                               .quote = remark.text},
                     .requestId = requestId,
-                    .at = remark.at};
+                    .at = remark.at,
+                    .isOnEndedRequest = remark.source == Remark::Source::Ended};
     if (remark.authorId == facts.callerId && !remark.isRejection)
         return concern;
     const bool isObjection = remark.isRejection || remark.authorId != facts.first().requesterId;

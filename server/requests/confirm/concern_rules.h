@@ -30,6 +30,8 @@ struct Concern
     std::optional<QUuid> remarkId = {};
     /// Only for comments.
     core::Timestamp at = {};
+    /// A remark on a request that was rejected or withdrawn.
+    bool isOnEndedRequest = false;
     /// Another concern already says the same.
     bool isRedundant = false;
 };

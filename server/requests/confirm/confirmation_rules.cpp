@@ -92,7 +92,12 @@ std::vector<SharedConcern> merged(const DecisionFacts &facts, const std::vector<
 {
     std::vector<SharedConcern> shared;
     std::map<std::pair<QString, QString>, std::size_t> indexes;
-    Weight ofComments = Weight::Note;
+    // The current conversation stays together, and so does that on earlier requests.
+    Weight ofCurrent = Weight::Note;
+    Weight ofEnded = Weight::Note;
+    const auto ofComments = [&](const Concern &concern) -> Weight & {
+        return concern.isOnEndedRequest ? ofEnded : ofCurrent;
+    };
     for (const Concern &concern : concerns) {
         if (concern.isRedundant)
             continue;
@@ -111,7 +116,7 @@ std::vector<SharedConcern> merged(const DecisionFacts &facts, const std::vector<
         one.shown.isNew |= seen && (concern.remarkId ? !seen->has(*concern.remarkId, listedFact)
                                                      : isUnseen(concern, *seen));
         if (concern.shown.kind == "comment"_L1)
-            ofComments = std::max(ofComments, concern.weight);
+            ofComments(concern) = std::max(ofComments(concern), concern.weight);
     }
     for (SharedConcern &one : shared)
         one.isCommon = facts.decidableCount() > 1 &&
@@ -119,8 +124,8 @@ std::vector<SharedConcern> merged(const DecisionFacts &facts, const std::vector<
                            return one.requestIds.contains(candidate.request.id);
                        });
     std::ranges::stable_sort(shared, {}, [&](const SharedConcern &one) {
-        const Weight weight = one.shown.kind == "comment"_L1 ? ofComments : one.weight;
-        return std::pair(-std::to_underlying(weight), one.at);
+        const Weight weight = one.shown.kind == "comment"_L1 ? ofComments(one) : one.weight;
+        return std::tuple(-std::to_underlying(weight), one.isOnEndedRequest, one.at);
     });
     return shared;
 }

@@ -13,8 +13,8 @@ namespace {
 const QString sharesKey =
     uR"((%1.target_keys = '[]' OR wanted.keys = '{}' OR jsonb_exists_any(%1.target_keys, wanted.keys)))"_s;
 
-/// SQL query for the requests that `wanted` repeats. Once a later request for those keys has been
-/// executed, its approvers have settled the matter.
+/// SQL query for the requests that `wanted` repeats. Once a correction or a later request for those
+/// keys has been executed, its approvers have settled the matter.
 const QString endedRequests = uR"(
     SELECT e.id, e.set_id, e.type, e.status FROM access_requests e
     WHERE e.secret_id = wanted.secret_id AND e.requester_id = wanted.requester_id AND e.status IN ('rejected', 'cancelled')
@@ -23,8 +23,9 @@ const QString endedRequests = uR"(
                     AND (e.status = 'rejected' OR e.comment_count > 0) AND %1
           THEN NOT EXISTS (
             SELECT FROM access_requests x
-            WHERE x.secret_id = e.secret_id AND x.created_at > e.finished_at AND x.created_at < wanted.created_at
-              AND (x.status = 'executed' AND x.requester_id = e.requester_id AND x.type = e.type AND %2) IS TRUE) END)"_s
+            WHERE x.secret_id = e.secret_id AND x.created_at > e.created_at AND x.created_at < wanted.created_at
+              AND ((x.created_at > e.finished_at OR x.corrects_id = e.id)
+                   AND x.status = 'executed' AND x.requester_id = e.requester_id AND x.type = e.type AND %2) IS TRUE) END)"_s
                                   .arg(sharesKey.arg(u"e"_s), sharesKey.arg(u"x"_s));
 
 /// The subquery hides the number of IDs, as in comments::newestByColleagues. `source` is a

@@ -4,6 +4,7 @@
 #include "server/platform/database/json_text.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/replica_lag.h"
+#include "shared/core/person_text.h"
 #include "shared/core/uuid_text.h"
 
 namespace sb::storage {
@@ -18,10 +19,51 @@ QString typesWithValueKey()
     return u"'%1'::jsonb"_s.arg(jsonText(api::providerTypesWith(&api::ProviderType::hasValueKey)));
 }
 
-QString newerValuesOf(const QString &sameIds)
+/// SQL expression: when the oldest value of `r` was submitted.
+const QString oldestSubmission =
+    u"coalesce((SELECT sb_ts(min(value::bigint)) FROM jsonb_each_text(r.kept_since)), r.created_at)"_s;
+
+/// SQL expression: when the requester first submitted a change that `r` repeats, because it was
+/// rejected, withdrawn or corrected. Those from before they last wrote all these keys don't count.
+/// The 30 days only limit the scan of the index.
+const QString firstAttempt = uR"((
+    SELECT min(e.created_at) FROM (
+        SELECT e.*, max(e.created_at) FILTER (WHERE e.status = 'executed' AND e.target_keys @> r.target_keys) OVER () AS settled_at
+        FROM unnest(same_ids) AS one (id) CROSS JOIN LATERAL (
+            SELECT e.created_at, e.status, e.target_keys FROM access_requests e
+            WHERE e.secret_id = one.id AND e.created_at > r.created_at - interval '30 days' AND e.created_at < r.created_at
+              AND (e.requester_id = r.requester_id AND e.type = 'patch' AND e.finished_at > r.created_at - interval '7 days') IS TRUE
+            OFFSET 0) AS e) AS e
+    WHERE e.status IN ('rejected', 'cancelled') AND (e.created_at < e.settled_at) IS NOT TRUE
+      AND jsonb_exists_any(e.target_keys, ARRAY(SELECT jsonb_array_elements_text(r.target_keys)))))"_s;
+
+/// Returns an SQL expression with the last write to each key of `r` after the time `since`.
+/// `filter` selects among those. Undos, deletes and restores have their own warnings.
+QString lastWritesSince(const QString &since, const QString &filter = {})
 {
-    return u"jsonb_build_object('keys', sb_newer_values(r, %1, %2))"_s.arg(sameIds,
-                                                                           typesWithValueKey());
+    return uR"(
+        CASE WHEN r.undoes_id IS NULL AND NOT r.deletes_secret THEN (
+            SELECT jsonb_agg(to_jsonb(chosen) ORDER BY place) FROM (SELECT * FROM (
+                SELECT DISTINCT ON (own.place) own.*, n.requester_id, n.is_certain, writer.*
+                FROM (SELECT %1 AS at OFFSET 0) AS since CROSS JOIN unnest(same_ids) AS one (id)
+                CROSS JOIN LATERAL (
+                    SELECT n.requester_id, n.finished_at, n.target_keys, n.status = 'executed' AS is_certain,
+                           n.restores_secret OR sb_writes_whole_secret(n.target_provider_type, n.target_provider_config, n.target_keys, %2)
+                           OR sb_writes_whole_secret(r.target_provider_type, r.target_provider_config, r.target_keys, %2) AS has_all_keys
+                    FROM access_requests n
+                    WHERE n.secret_id = one.id AND (n.status = 'executed' OR n.outcome = 'unknown') AND n.finished_at > since.at
+                      AND (n.type = 'patch' AND NOT n.deletes_secret) IS TRUE OFFSET 0) AS n
+                CROSS JOIN LATERAL (SELECT display_name, email FROM users WHERE id = n.requester_id OFFSET 0) AS writer
+                JOIN jsonb_array_elements_text(r.target_keys) WITH ORDINALITY AS own (key, place)
+                    ON n.has_all_keys OR jsonb_exists(n.target_keys, own.key)
+                ORDER BY own.place, n.finished_at DESC) AS latest %3) AS chosen) END)"_s.arg(
+        since, typesWithValueKey(), filter);
+}
+
+QString newerValuesOf(const QString &sameIds, const QString &lastWrites = u"NULL"_s)
+{
+    return u"jsonb_build_object('keys', sb_newer_values(r, %1, %2), 'last_writes', %3)"_s.arg(
+        sameIds, typesWithValueKey(), lastWrites);
 }
 
 QString columnWith(const QString &expression)
@@ -98,19 +140,28 @@ QString newer_values::column(const QString &sameIds)
     return columnWith(newerValuesOf(sameIds));
 }
 
+QString newer_values::columnWithLastWrites()
+{
+    return columnWith(newerValuesOf(
+        u"same_ids"_s, lastWritesSince(u"least(%1, %2)"_s.arg(oldestSubmission, firstAttempt))));
+}
+
 QString newer_values::boundedColumn()
 {
+    const QString values = newerValuesOf(
+        u"same_ids"_s,
+        lastWritesSince(oldestSubmission, u"WHERE requester_id <> r.requester_id LIMIT 1"_s));
     // Each of the request's keys is compared with each write, so fewer keys allow more writes.
     return columnWith(uR"(
         CASE WHEN EXISTS (
             SELECT FROM unnest(same_ids) AS one (id),
-                 coalesce((SELECT sb_ts(min(value::bigint)) FROM jsonb_each_text(r.kept_since)), r.created_at) AS oldest,
+                 %1 AS oldest,
                  LATERAL (SELECT FROM access_requests n
                           WHERE n.secret_id = one.id AND (n.status = 'executed' OR n.outcome = 'unknown') AND n.finished_at > oldest AND n.type = 'patch'
                           UNION ALL
                           SELECT FROM outside_versions o WHERE o.secret_id = one.id AND o.written_at > oldest OFFSET 0) AS writes
             OFFSET greatest(100 / greatest(jsonb_array_length(r.target_keys), 1), 3))
-        THEN '{"is_skipped": true}' ELSE %1 END)"_s.arg(newerValuesOf(u"same_ids"_s)));
+        THEN '{"is_skipped": true}' ELSE %2 END)"_s.arg(oldestSubmission, values));
 }
 
 bool newer_values::hasUncomparedWrites(const Row &row)
@@ -133,6 +184,18 @@ std::vector<domain::NewerValue> newer_values::from(const Row &row)
     for (const QJsonValue key : row.jsonObject("newer_values"_L1).value("keys"_L1).toArray())
         values.push_back(newerValueFrom(key));
     return values;
+}
+
+std::vector<domain::LastWrite> newer_values::lastWritesFrom(const Row &row)
+{
+    std::vector<domain::LastWrite> writes;
+    for (const QJsonValue one : row.jsonObject("newer_values"_L1).value("last_writes"_L1).toArray())
+        writes.push_back({.key = one["key"_L1].toString(),
+                          .requesterId = QUuid::fromString(one["requester_id"_L1].toString()),
+                          .requester = core::personText(one["display_name"_L1].toString(),
+                                                        one["email"_L1].toString()),
+                          .isCertain = one["is_certain"_L1].toBool()});
+    return writes;
 }
 
 std::vector<ClaimFacts> newer_values::findForClaims(Transaction &tx, std::span<const api::Job> jobs)

@@ -37,10 +37,14 @@ namespace newer_values {
 /// Returns the SQL column that `from` reads, for the request `r`. `sameIds` is an expression for
 /// sb_same_secrets of its secret.
 [[nodiscard]] QString column(const QString &sameIds);
-/// Like `column`, for lists with a column `same_ids`. It skips a request whose secret has changed
-/// many times, so never base a vote or a claim on it.
+/// Like `column`, next to a column `same_ids`. It also has what `lastWritesFrom` reads.
+[[nodiscard]] QString columnWithLastWrites();
+/// Like `columnWithLastWrites`, for lists. It skips a request whose secret has changed many times,
+/// so never base a vote or a claim on it. It also ignores the requests that `r` repeats, and finds
+/// at most one last write, which is someone else's.
 [[nodiscard]] QString boundedColumn();
 [[nodiscard]] std::vector<domain::NewerValue> from(const Row &row);
+[[nodiscard]] std::vector<domain::LastWrite> lastWritesFrom(const Row &row);
 /// Returns whether `boundedColumn` skipped the request.
 [[nodiscard]] bool hasUncomparedWrites(const Row &row);
 /// Returns the SQL column `deleted_since`, for a request `r` next to a column `same_ids`. It's true

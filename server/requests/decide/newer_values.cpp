@@ -62,6 +62,68 @@ QStringList newerValueWarnings(const api::AccessRequest &change,
     return codes;
 }
 
+std::vector<LastWrite> laterWrites(const std::vector<NewerValue> &values,
+                                   const std::vector<LastWrite> &lastWrites)
+{
+    std::vector<LastWrite> writes;
+    for (const NewerValue &value : values) {
+        if (!value.write)
+            continue;
+        const auto named =
+            std::ranges::find(lastWrites, value.write->requesterId, &LastWrite::requesterId);
+        writes.push_back({.key = value.key,
+                          .requesterId = value.write->requesterId,
+                          .requester = named == lastWrites.end() ? QString() : named->requester,
+                          .isCertain = value.write->isCertain});
+    }
+    return writes;
+}
+
+std::vector<LastWrite> colleaguesWrites(const api::AccessRequest &change,
+                                        const std::vector<NewerValue> &values,
+                                        const std::vector<LastWrite> &lastWrites)
+{
+    std::vector<LastWrite> writes;
+    if (!change.isPending())
+        return writes;
+    for (const LastWrite &write : lastWrites) {
+        const auto newer = std::ranges::find(values, write.key, &NewerValue::key);
+        if (write.requesterId != change.requesterId && (newer == values.end() || !newer->write))
+            writes.push_back(write);
+    }
+    return writes;
+}
+
+QString overwriteText(const api::AccessRequest &change, const std::vector<LastWrite> &writes,
+                      bool areLater, WriteVisibility visible)
+{
+    constexpr qsizetype maxRequesters = 3;
+    QStringList keys;
+    QStringList requesters;
+    for (const LastWrite &write : writes) {
+        keys.append(write.key);
+        requesters.append(write.requester);
+    }
+    requesters.removeDuplicates();
+    const bool namesRequesters =
+        visible.requesters && !requesters.contains(QString()) && requesters.size() <= maxRequesters;
+    const bool areSeveral = visible.requesters && requesters.size() > 1;
+    QString subject = areSeveral ? u"Other requests"_s : u"Another request"_s;
+    if (areLater)
+        subject = areSeveral ? u"Later requests"_s : u"A later request"_s;
+    if (namesRequesters)
+        subject += u" from "_s + core::enumeration(requesters);
+    QString verb = areSeveral ? u"have"_s : u"has"_s;
+    if (std::ranges::none_of(writes, &LastWrite::isCertain))
+        verb = u"may have"_s;
+    QString object = visible.keys ? core::quotedList(keys) : u"the same key"_s;
+    if (api::isOfWholeSecret(change))
+        object = u"the secret"_s;
+    return u"%1 %2 changed %3%4. This request would overwrite %5."_s.arg(
+        subject, verb, object, areLater ? QString() : u" since this one was first submitted"_s,
+        areSeveral ? u"those changes"_s : u"that change"_s);
+}
+
 bool wasShown(const api::AccessRequest &change, const std::vector<NewerValue> &values,
               const QStringList &seenWarnings, bool isOwnVote)
 {

@@ -38,6 +38,17 @@ struct NewerValue
     std::optional<OutsideWrites> outside = {};
 };
 
+/// The request that last wrote one key of a change, since that change was first requested.
+struct LastWrite
+{
+    QString key = {};
+    QUuid requesterId = {};
+    /// The requester's name and email address. Empty if unknown.
+    QString requester = {};
+    /// False if its outcome is unknown.
+    bool isCertain = true;
+};
+
 /// What has happened to the secret of a change since it was submitted, apart from the newer values
 /// that its deciding approver was shown.
 struct ChangesSince
@@ -53,6 +64,29 @@ struct ChangesSince
 /// Returns the codes of the warnings about these values. An undo has its own warnings.
 [[nodiscard]] QStringList newerValueWarnings(const api::AccessRequest &change,
                                              const std::vector<NewerValue> &values);
+
+/// Returns the writes behind the warning `newer_change`.
+[[nodiscard]] std::vector<LastWrite> laterWrites(const std::vector<NewerValue> &values,
+                                                 const std::vector<LastWrite> &lastWrites);
+
+/// Returns other people's writes that a pending change would replace. They aren't newer than the
+/// change, so they don't fail it, but its requester may not have known about them.
+[[nodiscard]] std::vector<LastWrite> colleaguesWrites(const api::AccessRequest &change,
+                                                      const std::vector<NewerValue> &values,
+                                                      const std::vector<LastWrite> &lastWrites);
+
+/// What a reader may learn about the writes that a change would replace.
+struct WriteVisibility
+{
+    bool keys = false;
+    bool requesters = false;
+};
+
+/// Returns the warning about the result of laterWrites() if `areLater`, and about that of
+/// colleaguesWrites() otherwise. It has no times, so that a set's members can share it.
+[[nodiscard]] QString overwriteText(const api::AccessRequest &change,
+                                    const std::vector<LastWrite> &writes, bool areLater,
+                                    WriteVisibility visible);
 
 /// Returns whether the change has newer values, and `seenWarnings` let it overwrite them. They come
 /// from the vote on this change if `isOwnVote` is true, and from one on another member of its set

@@ -2,6 +2,7 @@
 
 #include "server/inventory/automatic_discovery.h"
 #include "server/platform/common/not_found.h"
+#include "server/platform/common/sentence_text.h"
 #include "server/platform/memory/batch_size.h"
 #include "server/policies/policy_voters.h"
 #include "server/projects/secret_name_repository.h"
@@ -78,6 +79,30 @@ void markGroups(const domain::Caller &caller, api::AccessRequest &request)
         domain::markGroupsOf(caller, domain::placeOf(request), *request.quorum);
 }
 
+/// Whether the caller may see everyone's requests for this request's secret. A scope that covers
+/// one of them also covers the others.
+bool maySeeOthersRequests(const domain::Caller &caller, const api::AccessRequest &request)
+{
+    return caller.holdsGlobally(model::permissions::requestReadAll) ||
+           domain::holdsFor(caller, model::permissions::secretApprove, domain::placeOf(request));
+}
+
+/// Says which keys the change would overwrite, and whose values. Notifications never get these
+/// texts, because their readers are unknown.
+void describeOverwrites(storage::OpenedRequest &opened, domain::WriteVisibility visible)
+{
+    AccessRequest &request = opened.request;
+    const storage::RequestWarnings &found = opened.warnings;
+    const auto describe = [&](const QString &code, const std::vector<domain::LastWrite> &writes) {
+        if (const qsizetype at = request.warnings.indexOf(code); at >= 0 && !writes.empty())
+            request.warningTexts[at] = domain::withDoubledBraces(
+                domain::overwriteText(request, writes, code == "newer_change"_L1, visible));
+    };
+    describe(u"newer_change"_s, domain::laterWrites(found.newerValues, found.lastWrites));
+    describe(u"changed_since"_s,
+             domain::colleaguesWrites(request, found.newerValues, found.lastWrites));
+}
+
 std::optional<QUuid> otherRequestIdFor(const domain::Caller &caller,
                                        const storage::OpenedRequest &opened)
 {
@@ -85,11 +110,8 @@ std::optional<QUuid> otherRequestIdFor(const domain::Caller &caller,
     auto other = found.changeSince ? found.changeSince : found.rival;
     if (const domain::LaterWrite *write = domain::laterWriteIn(found.newerValues))
         other = {.id = write->requestId, .requesterId = write->requesterId};
-    // Both requests are for the same secret, so a scope that covers one also covers the other.
-    const bool maySee = other && (other->requesterId == caller.id ||
-                                  caller.holdsGlobally(model::permissions::requestReadAll) ||
-                                  domain::holdsFor(caller, model::permissions::secretApprove,
-                                                   domain::placeOf(opened.request)));
+    const bool maySee =
+        other && (other->requesterId == caller.id || maySeeOthersRequests(caller, opened.request));
     return maySee ? std::optional(other->id) : std::nullopt;
 }
 
@@ -551,6 +573,8 @@ AccessRequest RequestQuery::complete(storage::OpenedRequest opened, const domain
         request.keyChanges = domain::shownResult(*request.keyChanges, request, visibility);
     domain::hideUndo(caller, request);
     addWarnings(opened, visibility);
+    describeOverwrites(opened, {.keys = visibility != domain::KeyVisibility::Result,
+                                .requesters = maySeeOthersRequests(caller, request)});
     request.otherRequestId = otherRequestIdFor(caller, opened);
     const core::Timestamp now = core::SystemClock().now();
     domain::addSentences(
@@ -628,6 +652,9 @@ void RequestQuery::addWarnings(storage::OpenedRequest &opened, domain::KeyVisibi
     warn(found.changeSince && !found.isDeletedSince, u"newer_change"_s);
     for (const QString &code : domain::newerValueWarnings(request, found.newerValues))
         warn(!found.isDeletedSince, code);
+    warn(!found.isDeletedSince &&
+             !domain::colleaguesWrites(request, found.newerValues, found.lastWrites).empty(),
+         u"changed_since"_s);
     request.newerValuesUntil = domain::shownUntil(found.newerValues);
     warn(found.hasNewerValueInSet, u"newer_value_in_set"_s);
     warn(found.isPartialUndo, u"partial_undo"_s);

@@ -238,7 +238,7 @@ QString request_warnings::columns(RequestExtras extras)
         list +=
             {changeSince, newer_values::deletedSinceColumn(), ownerGone, mayRequest, urgentCall};
     list += {extras == RequestExtras::ForMany ? newer_values::boundedColumn()
-                                              : newer_values::column(u"same_ids"_s),
+                                              : newer_values::columnWithLastWrites(),
              jobFacts, binaryValue};
     if (extras == RequestExtras::ForVoter)
         list += {anyInspector, history};
@@ -256,6 +256,7 @@ RequestWarnings request_warnings::from(const Row &row, const api::AccessRequest 
     const QString ability = abilityFor(request);
     RequestWarnings found{.values = tracesFrom(traces),
                           .newerValues = newer_values::from(row),
+                          .lastWrites = newer_values::lastWritesFrom(row),
                           .hasUncomparedWrites = newer_values::hasUncomparedWrites(row),
                           .rival = otherRequestIn(competing),
                           .isCrowded = competing["is_crowded"_L1].toBool(),

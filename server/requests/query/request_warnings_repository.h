@@ -44,6 +44,7 @@ struct RequestWarnings
     std::optional<OtherRequest> changeSince = {};
     /// For other changes.
     std::vector<domain::NewerValue> newerValues = {};
+    std::vector<domain::LastWrite> lastWrites = {};
     /// With RequestExtras::ForMany: the secret has changed too often to fill in `newerValues`.
     bool hasUncomparedWrites = false;
     /// Another member of the request's set would overwrite a newer value. Queries leave this unset.

@@ -91,14 +91,18 @@ private Q_SLOTS:
             m_broker->submitId(changeOf(u"app/db"_s, {{u"corrects_id"_s, corrected}}));
         const QJsonObject preview = m_broker->preview({id});
         QCOMPARE(ofConcerns(preview, m_quote, m_stops),
-                 (QStringList{u"wrong release"_s, u"Again?"_s, u"Still no"_s}));
+                 (QStringList{u"Still no"_s, u"wrong release"_s, u"Again?"_s}));
         QVERIFY(ofConcerns(preview, m_text)
-                    .first()
+                    .at(1)
                     .startsWith(u"colleague (colleague@example.org) rejected an earlier request "
                                 u"for the same keys on {time:"));
         // An emergency role doesn't let anyone see requests that have ended.
         QCOMPARE(m_broker->preview({id}, toDo(u"emergency"_s), m_broker->oncall)[u"concerns"],
                  QJsonArray());
+        // The approval of the correction settles all of them.
+        m_broker->approve(id);
+        m_broker->write(m_broker->agent.claim(u"patch"_s));
+        QCOMPARE(quotesOf(m_broker->submitId(changeOf(u"app/db"_s))), QStringList());
     }
 
     void rejectionIsOnlyShownForTheSameRecentChange()

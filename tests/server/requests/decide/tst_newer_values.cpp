@@ -64,6 +64,11 @@ private:
         return textsOf(m_broker->request(id).value(u"warnings"));
     }
 
+    QString warningTextOf(const QString &id, const QString &who = approver)
+    {
+        return textsOf(m_broker->request(id, who).value(u"warning_texts")).join(u'\n');
+    }
+
     test::Reply approveAsShown(const QString &id, const QString &who = approver)
     {
         return m_broker->act(u"approve"_s, id, who,
@@ -232,6 +237,58 @@ private Q_SLOTS:
                                                          {u"version"_s, u"3"_s}}}));
     }
 
+    void warningNamesKeysAndWriterForThoseWhoMayKnow()
+    {
+        const QString id = submit({u"K"_s, u"L"_s});
+        hotfix({u"L"_s, u"M"_s});
+        QCOMPARE(warningTextOf(id), u"A later request from Olga (other@example.org) has changed "
+                                    u"“L”. This request would overwrite that change."_s);
+        QVERIFY(!warningTextOf(id, developer).contains(u"Olga"_s));
+    }
+
+    void colleaguesEarlierRequestIsStillMentionedOnceWritten()
+    {
+        const QString earlier = m_broker->submit(changeOf(m_db), m_other).value(u"id").toString();
+        const QStringList ids = m_broker->submitSet({u"app/user"_s, m_db});
+        m_broker->approve(earlier);
+        runNext();
+        QCOMPARE(warningTextOf(ids[1]),
+                 u"Another request from Olga (other@example.org) has changed “K” since this one "
+                 u"was first submitted. This request would overwrite that change."_s);
+        QVERIFY(m_broker->get(u"/api/v1/requests?status=pending&with_summary=true"_s, approver)
+                    .body.contains("changed since"));
+        const QJsonValue concern =
+            m_broker
+                ->send("POST", u"/decisions/preview"_s,
+                       {{u"action"_s, u"approve"_s}, {u"request_ids"_s, QJsonArray{ids[0]}}},
+                       approver)
+                .object()
+                .value(u"concerns")
+                .toArray()
+                .at(0);
+        QCOMPARE(concern[u"text"].toString(), warningTextOf(ids[1]));
+        QVERIFY(!concern[u"stops_scripts"].toBool());
+        for (const QString &id : ids)
+            m_broker->approve(id);
+        QCOMPARE(m_broker->claimAll().size(), 2);
+    }
+
+    void repeatedChangeIsWarnedAboutAHotfixInBetween()
+    {
+        QCOMPARE(m_broker->reject(submit(), colleague).status, 200);
+        hotfix();
+        const QString withdrawn = submit();
+        QCOMPARE(warningsOf(withdrawn), QStringList{u"changed_since"_s});
+        QCOMPARE(m_broker->cancel(withdrawn).status, 200);
+        const QString id = submit();
+        QVERIFY(warningTextOf(id).contains(u"Olga (other@example.org) has changed “K” since"_s));
+        m_broker->approve(id);
+        runNext();
+        // The change has been made, so the next one repeats nothing.
+        hotfix();
+        QCOMPARE(warningsOf(submit()), QStringList());
+    }
+
     void keptValuesDateFromTheirFirstSubmission()
     {
         QString id = submit({u"K"_s, u"L"_s});
@@ -243,9 +300,9 @@ private Q_SLOTS:
         };
         correct(u"K"_s, u"L"_s);
         correct(u"K"_s, u"L"_s);
-        QCOMPARE(warningsOf(id), QStringList{u"newer_change"_s});
+        QCOMPARE(warningsOf(id), (QStringList{u"newer_change"_s, u"changed_since"_s}));
         correct(u"L"_s, u"K"_s);
-        QCOMPARE(warningsOf(id), QStringList());
+        QCOMPARE(warningsOf(id), QStringList{u"changed_since"_s});
         hotfix({u"L"_s});
         correct(u"L"_s, u"K"_s);
         m_broker->approve(id);
@@ -335,6 +392,7 @@ private Q_SLOTS:
         const QJsonValue before = m_broker->request(ids[1]).value(u"warnings");
         hotfix();
         QVERIFY(warningsOf(ids[1]).contains(u"newer_value_in_set"_s));
+        QVERIFY(warningTextOf(ids[1]).contains(u"Another secret in this set has changed"_s));
         QVERIFY(test::jsonText(m_broker->members(ids[0], approver).at(0).toObject())
                     .contains("newer_value_in_set"));
         QCOMPARE(
