@@ -23,29 +23,40 @@ QString typesWithValueKey()
 const QString oldestSubmission =
     u"coalesce((SELECT sb_ts(min(value::bigint)) FROM jsonb_each_text(r.kept_since)), r.created_at)"_s;
 
-/// SQL expression: when the requester first submitted a change that `r` repeats, because it was
-/// rejected, withdrawn or corrected. Those from before they last wrote all these keys don't count.
-/// The 30 days only limit the scan of the index.
-const QString firstAttempt = uR"((
-    SELECT min(e.created_at) FROM (
-        SELECT e.*, max(e.created_at) FILTER (WHERE e.status = 'executed' AND e.target_keys @> r.target_keys) OVER () AS settled_at
-        FROM unnest(same_ids) AS one (id) CROSS JOIN LATERAL (
-            SELECT e.created_at, e.status, e.target_keys FROM access_requests e
-            WHERE e.secret_id = one.id AND e.created_at > r.created_at - interval '30 days' AND e.created_at < r.created_at
-              AND (e.requester_id = r.requester_id AND e.type = 'patch' AND e.finished_at > r.created_at - interval '7 days') IS TRUE
-            OFFSET 0) AS e) AS e
-    WHERE e.status IN ('rejected', 'cancelled') AND (e.created_at < e.settled_at) IS NOT TRUE
-      AND jsonb_exists_any(e.target_keys, ARRAY(SELECT jsonb_array_elements_text(r.target_keys)))))"_s;
+/// SQL expression: for each key of the pending change `r`, when its requester first asked for it in
+/// a change that was rejected, withdrawn or corrected, as a JSON object with microseconds. Attempts
+/// from before they last wrote the key don't count. The 30 days and the 200 rows limit the scan.
+const QString firstAttempts = uR"(CASE WHEN r.status = 'pending' THEN (
+    SELECT jsonb_object_agg(key, at) FROM (
+        SELECT named.key, sb_us(min(e.created_at)) AS at
+        FROM (SELECT e.* FROM unnest(ARRAY['rejected', 'cancelled']) AS ended (status) CROSS JOIN LATERAL (
+                  SELECT e.secret_id, e.type, e.created_at, e.finished_at, e.target_keys FROM access_requests e
+                  WHERE e.requester_id = r.requester_id AND e.status = ended.status
+                    AND e.created_at > r.created_at - interval '30 days' AND e.created_at < r.created_at
+                  ORDER BY e.created_at DESC LIMIT 200) AS e
+              WHERE e.secret_id = ANY (same_ids) AND e.type = 'patch' AND e.finished_at > r.created_at - interval '7 days' OFFSET 0) AS e
+        CROSS JOIN LATERAL (
+            SELECT ARRAY(SELECT jsonb_array_elements_text(n.target_keys) FROM unnest(same_ids) AS one (id) CROSS JOIN LATERAL (
+                SELECT n.target_keys FROM access_requests n
+                WHERE n.secret_id = one.id AND n.status = 'executed' AND n.finished_at > e.created_at
+                  AND (n.requester_id = r.requester_id AND n.type = 'patch' AND n.created_at > e.created_at) IS TRUE OFFSET 0) AS n) AS keys
+            OFFSET 0) AS written
+        CROSS JOIN jsonb_array_elements_text(e.target_keys) AS named (key)
+        WHERE jsonb_exists(r.target_keys, named.key) AND named.key <> ALL (written.keys)
+        GROUP BY named.key) AS firsts) END)"_s;
 
-/// Returns an SQL expression with the last write to each key of `r` after the time `since`.
-/// `filter` selects among those. Undos, deletes and restores have their own warnings.
-QString lastWritesSince(const QString &since, const QString &filter = {})
+/// Returns an SQL expression with the last write to each key of `r` since it was submitted, or
+/// since the key's time in `attempts`. `filter` selects among those. Undos, deletes and restores
+/// have their own warnings.
+QString lastWritesSince(const QString &attempts, const QString &filter = {})
 {
     return uR"(
         CASE WHEN r.undoes_id IS NULL AND NOT r.deletes_secret THEN (
             SELECT jsonb_agg(to_jsonb(chosen) ORDER BY place) FROM (SELECT * FROM (
                 SELECT DISTINCT ON (own.place) own.*, n.requester_id, n.is_certain, writer.*
-                FROM (SELECT %1 AS at OFFSET 0) AS since CROSS JOIN unnest(same_ids) AS one (id)
+                FROM (SELECT times.*, least(submitted, (SELECT sb_ts(min(value::bigint)) FROM jsonb_each_text(attempts))) AS at
+                      FROM (SELECT %4 AS submitted, %1 AS attempts OFFSET 0) AS times OFFSET 0) AS since
+                CROSS JOIN unnest(same_ids) AS one (id)
                 CROSS JOIN LATERAL (
                     SELECT n.requester_id, n.finished_at, n.target_keys, n.status = 'executed' AS is_certain,
                            n.restores_secret OR sb_writes_whole_secret(n.target_provider_type, n.target_provider_config, n.target_keys, %2)
@@ -55,9 +66,10 @@ QString lastWritesSince(const QString &since, const QString &filter = {})
                       AND (n.type = 'patch' AND NOT n.deletes_secret) IS TRUE OFFSET 0) AS n
                 CROSS JOIN LATERAL (SELECT display_name, email FROM users WHERE id = n.requester_id OFFSET 0) AS writer
                 JOIN jsonb_array_elements_text(r.target_keys) WITH ORDINALITY AS own (key, place)
-                    ON n.has_all_keys OR jsonb_exists(n.target_keys, own.key)
+                    ON (n.has_all_keys OR jsonb_exists(n.target_keys, own.key))
+                       AND n.finished_at > least(since.submitted, sb_ts((since.attempts ->> own.key)::bigint))
                 ORDER BY own.place, n.finished_at DESC) AS latest %3) AS chosen) END)"_s.arg(
-        since, typesWithValueKey(), filter);
+        attempts, typesWithValueKey(), filter, oldestSubmission);
 }
 
 QString newerValuesOf(const QString &sameIds, const QString &lastWrites = u"NULL"_s)
@@ -142,15 +154,14 @@ QString newer_values::column(const QString &sameIds)
 
 QString newer_values::columnWithLastWrites()
 {
-    return columnWith(newerValuesOf(
-        u"same_ids"_s, lastWritesSince(u"least(%1, %2)"_s.arg(oldestSubmission, firstAttempt))));
+    return columnWith(newerValuesOf(u"same_ids"_s, lastWritesSince(firstAttempts)));
 }
 
 QString newer_values::boundedColumn()
 {
     const QString values = newerValuesOf(
         u"same_ids"_s,
-        lastWritesSince(oldestSubmission, u"WHERE requester_id <> r.requester_id LIMIT 1"_s));
+        lastWritesSince(u"NULL::jsonb"_s, u"WHERE requester_id <> r.requester_id LIMIT 1"_s));
     // Each of the request's keys is compared with each write, so fewer keys allow more writes.
     return columnWith(uR"(
         CASE WHEN EXISTS (

@@ -289,6 +289,16 @@ private Q_SLOTS:
         QCOMPARE(warningsOf(submit()), QStringList());
     }
 
+    void onlyRepeatedKeysCountFromTheFirstAttempt()
+    {
+        QCOMPARE(m_broker->reject(submit({u"K"_s, u"L"_s}), colleague).status, 200);
+        m_broker->approve(submit({u"K"_s}));
+        runNext();
+        hotfix({u"K"_s, u"L"_s, u"M"_s});
+        const QString text = warningTextOf(submit({u"K"_s, u"L"_s, u"M"_s}));
+        QVERIFY2(text.contains(u"has changed “L” since"_s), qPrintable(text));
+    }
+
     void keptValuesDateFromTheirFirstSubmission()
     {
         QString id = submit({u"K"_s, u"L"_s});

@@ -52,6 +52,25 @@ private Q_SLOTS:
         }
     }
 
+    void loadingChangeDoesNotScanEarlierRequestsForItsSecret()
+    {
+        test::BrokerFixture fixture;
+        const QUuid id(fixture.submitPatch());
+        fixture.sql(R"(
+            INSERT INTO access_requests
+            SELECT copy.* FROM access_requests r, generate_series(1, 2000) n, jsonb_populate_record(
+                r, jsonb_build_object('id', md5(n::text)::uuid, 'status', 'expired', 'created_at', r.created_at - n * interval '1 minute',
+                                      'finished_at', r.created_at - n * interval '1 minute')) AS copy;
+            ANALYZE access_requests)");
+        storage::Transaction tx(fixture.db.database.connection());
+        for (int run = 0; run < 8; ++run) {
+            const auto before = rowsRead(tx);
+            QVERIFY(storage::requests::open(tx, id));
+            const auto read = rowsRead(tx) - before;
+            QVERIFY2(read < 20, qPrintable(u"run %1 reads %2 rows"_s.arg(run).arg(read)));
+        }
+    }
+
     /// At this size, reading the whole table looks cheap to the planner.
     void loadingOneRequestDoesNotScanAllOpenRequests()
     {
