@@ -88,7 +88,7 @@ std::optional<api::ValueAsk> askFrom(ObjectReader &outer, const JsonNode &node)
     return ask;
 }
 
-/// Reads `{"value": "587", "type": "number", "copy_of": "…"}`.
+/// Reads `{"value": "587", "type": "number", "copy_of": "…"}`. A copy may omit the type.
 SubmittedValue typedValueFrom(ObjectReader &outer, const QString &name, const JsonNode &node)
 {
     ObjectReader reader(node);
@@ -98,11 +98,12 @@ SubmittedValue typedValueFrom(ObjectReader &outer, const QString &name, const Js
         typed.value = value.toSecret();
     else
         reader.fault(value.pointer(), uR"(must be a string, such as "587" for the number 587)"_s);
-    typed.type = api::fromName<api::ValueType>(reader.text(u"type").value_or(QString()));
-    if (!typed.type)
+    typed.originalId = reader.uuid(u"copy_of");
+    const auto type = reader.text(u"type");
+    typed.type = api::fromName<api::ValueType>(type.value_or(QString()));
+    if (!typed.type && (type || !typed.originalId))
         reader.fault(reader.pointerTo(u"type"),
                      u"must be "_s + core::alternatives(api::allNames<api::ValueType>()));
-    typed.originalId = reader.uuid(u"copy_of");
     if (const core::Result<void> read = reader.finish(); !read)
         api::passOn(outer, read);
     return typed;

@@ -76,7 +76,8 @@ void writeAsk(JsonWriter &json, const api::ValueAsk &ask)
 void writeTyped(JsonWriter &json, const PatchValue &value)
 {
     json.beginObject().key(u"value").utf8(viewOf(value.value));
-    json.field(u"type", api::toName(value.type.value()));
+    if (value.type)
+        json.field(u"type", api::toName(*value.type));
     if (value.originalId)
         json.field(u"copy_of", core::toText(*value.originalId));
     json.endObject();
@@ -132,7 +133,7 @@ void writeValues(JsonWriter &json, const std::vector<PatchValue> &values)
         // Binary data can only be a string, so it needs no type.
         else if (!isText(value.value))
             hasBinary = true;
-        else if (value.type)
+        else if (value.type || value.originalId)
             writeTyped(json.key(value.keyName), value);
         else
             json.key(value.keyName).utf8(viewOf(value.value));

@@ -388,7 +388,16 @@ private Q_SLOTS:
         const QJsonObject plainCopy = copyOf(url);
         write(u"dev/copy"_s, 2, {{timeout, 3000}, {url, u"a"_s}});
 
-        const QString id = submit(u"dev/copy"_s, {{timeout, copyOf(password)}, {url, plainCopy}});
+        // sbctl sends no type with a copy from another store into Parameter Store.
+        QJsonObject hiddenCopy = copyOf(password);
+        hiddenCopy.remove(u"type"_s);
+        hiddenCopy[u"value"_s] = u"k3Jx9Qw7Lm2Zp8Vt"_s;
+        const Reply quoted =
+            m_broker->trySubmit(patch(u"dev/copy"_s, {{timeout, hiddenCopy}},
+                                      {{u"justification"_s, u"Use k3Jx9Qw7Lm2Zp8Vt"_s}}));
+        QCOMPARE(pointerOf(quoted), u"/justification"_s);
+
+        const QString id = submit(u"dev/copy"_s, {{timeout, hiddenCopy}, {url, plainCopy}});
         QCOMPARE(rows(id), (QStringList{u"TIMEOUT replaced"_s, u"URL a → url"_s}));
         QCOMPARE(copiesOf(id), 1);
         const QJsonObject confirmation = m_broker->preview({id});
