@@ -60,7 +60,7 @@ class Standby(unittest.TestCase):
                 self.approved("POST /requests", secret, key_values={"K": value})
             reads[secret] = last, self.approved("POST /requests/read", secret)
         for number, standby in enumerate(self.standbys):
-            self.broker.agent(f"agent-{number}", SB_CLAIM_CONCURRENCY="1", SB_CLAIM_INTERVAL="10ms", **standby.settings())
+            self.broker.agent(f"agent-{number}", SB_CLUSTER_NAME="", SB_CLAIM_CONCURRENCY="1", SB_CLAIM_INTERVAL="10ms", **standby.settings())
         wait_for(lambda: not self.broker.call("admin", "GET /requests?status=approved"), "all requests have ended", 600, pause=0.5)
 
         requests = self.broker.call("admin", "GET /requests?limit=1000")
