@@ -65,8 +65,8 @@ inline constexpr auto knownWarnings = std::to_array<KnownWarning>({
      u"Someone changed the secret directly in the store after this request was created. If they "
      u"changed the same keys, this request would overwrite their values."},
     {u"newer_value_in_set", u"danger",
-     u"Another request in this set would overwrite a value that is newer than that request, or its "
-     u"secret has been deleted."},
+     u"Another secret in this set has changed since the set was submitted. Approving may overwrite "
+     u"that change, or the set may fail."},
     {u"newer_order", u"danger",
      u"A later request has changed the same key. A change to a locked secret never overwrites a "
      u"later one, so this request will fail."},

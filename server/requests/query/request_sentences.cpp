@@ -440,9 +440,6 @@ QString warningTextFor(const api::AccessRequest &request, const QString &code,
 {
     if (code == "changed_since"_L1 && !request.undoesId)
         return u"The secret has been changed since this request was submitted. Open the request to see whether it would overwrite a newer value."_s;
-    if (code == "newer_value_in_set"_L1)
-        return u"Another secret in this set has changed since the set was submitted. Approving "
-               u"this request may overwrite that change."_s;
     const api::ProviderType &store = api::factsOf(request.targetProviderType);
     if (code == "allows_repeated_reveals"_L1 && createsDatabaseUser(request))
         return databaseAccessText(request);
