@@ -150,10 +150,11 @@ class Recovery(TrialTest):
         self.type("sbctl grant add benno@example.org auditor")
         # This is what the migration that names stores records.
         self.sql(f"""INSERT INTO audit_events (actor, action, resource, status, correlation_id, metadata)
-                     VALUES ('system', 'store.rename', 'store:{store["id"]}', 'success', gen_random_uuid(), '{{"name": "default"}}')""")
+                     VALUES ('system', 'store.rename', 'store:{store["id"]}', 'success', gen_random_uuid(), '{{"name": "default"}}')""",
+                 "secret_broker")
 
         output = self.type(RESTORE)
-        self.assertNotIn("store.rename  default", output)
+        self.assertNotRegex(output, "store.rename .* by system")
         self.assertEqual(re.findall(r"(?m)^  [\d-]+ [\d:]+ \S+  ((?:user|store).*)  by ada@example.org$", output),
                          ['user_role.grant  developer benno@example.org {"secret_ref_prefix": "app/"} until 2097-01-10T12:00:00Z',
                           "user.update  benno@example.org (was ben@example.org)", "store.rename  prod-eu (was eu)"], output)
