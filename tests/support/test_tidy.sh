@@ -65,3 +65,8 @@ commit change .clang-tidy
 check '<--no-analyzer a.cpp c.cpp> clean'
 printf '%040d\n' 1 >"$XDG_CACHE_HOME/secret-broker/linted-commit"
 check '<--no-analyzer a.cpp c.cpp> clean'
+
+echo "nothing counts as clean if the history can't be read"
+rm "$XDG_CACHE_HOME/secret-broker/linted-commit"
+rm --force ".git/objects/$(git rev-parse HEAD~ | sed 's|^..|&/|')"
+check ''
