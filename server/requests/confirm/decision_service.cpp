@@ -247,6 +247,25 @@ core::Error withRequest(core::Error error, const api::DecisionInput &input,
     return error;
 }
 
+/// Returns the requests in the order of `ids`.
+Result<std::vector<api::AccessRequest>> describeDecided(Transaction &tx,
+                                                        const domain::CallContext &call,
+                                                        const RequestQuery &query,
+                                                        const QList<QUuid> &ids)
+{
+    using Decided = std::vector<api::AccessRequest>;
+    // sbctl prints a single request as JSON, so it gets the fields that batches leave out.
+    if (ids.size() == 1)
+        return query.details(tx, call, ids.front()).transform([](AccessRequest one) {
+            return Decided{std::move(one)};
+        });
+    Decided decided;
+    for (AccessRequest &one : RequestQuery::detailsOfMany(tx, call.actor, {ids.begin(), ids.end()}))
+        decided.push_back(std::move(one));
+    std::ranges::sort(decided, {}, [&](const auto &one) { return ids.indexOf(one.id); });
+    return decided;
+}
+
 } // namespace
 
 DecisionFacts DecisionService::load(Transaction &tx, const domain::Caller &caller,
@@ -439,17 +458,7 @@ DecisionService::decide(const domain::CallContext &call, const api::DecisionInpu
                 return failure(ErrorCode::PreconditionFailed,
                                u"A secret has just been changed. Review it before you continue."_s,
                                u"/seen"_s);
-            // sbctl prints a single request as JSON, so it gets the fields that batches leave out.
-            if (ids.size() == 1)
-                return m_query.details(tx, call, ids.front()).transform([](AccessRequest one) {
-                    return Decided{std::move(one)};
-                });
-            Decided decided;
-            for (AccessRequest &one :
-                 m_query.detailsOfMany(tx, call.actor, {ids.begin(), ids.end()}))
-                decided.push_back(std::move(one));
-            std::ranges::sort(decided, {}, [&](const auto &one) { return ids.indexOf(one.id); });
-            return decided;
+            return describeDecided(tx, call, m_query, ids);
         });
     });
 }
