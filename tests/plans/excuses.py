@@ -23,6 +23,7 @@ EXCUSES = [
     Excuse("SELECT DISTINCT r.name, g.scope ->> 'provider_type'", "user_roles", LINT),
     Excuse("SELECT DISTINCT r.name, r.permissions, g.scope", "user_roles", LINT),
     Excuse("WITH mounts AS MATERIALIZED", "user_roles", LINT),
+    Excuse("SELECT DISTINCT rank, kind, name, scope", "user_roles", LINT),
     Excuse("SELECT 'a grant of the role', r.name, g.scope", "user_roles", "Renaming or forgetting a store looks for its name in all rules."),
     Excuse("SELECT DISTINCT provider_type, name FROM store_rules", "user_roles", "The list of stores looks once for the rules that name a store."),
     Excuse("SELECT e.email, e.display_name AS name, e.kind", "user_roles", "The report of all grants, with a filter."),
