@@ -136,7 +136,9 @@ const QString isReady = uR"(
 ///
 /// What the claim changes:
 /// 16. The agent's row is locked to block a revocation, and is reread if one got there first
-///     (`held`). Nothing is locked while there is no job for the agent.
+///     (`held`). Nothing is locked while there is no job for the agent. FOR KEY SHARE isn't enough:
+///     PostgreSQL can grant it just after another transaction has taken FOR UPDATE, and it doesn't
+///     block the update that follows. The agent is locked before its jobs, as in a heartbeat.
 /// 17. Each job gets a new lease. A lapsed claim that was never used is counted in `idle_claims`.
 ///     A used claim was counted in `attempts` at its first use. A read records whether it ran ahead
 ///     of an unfinished patch (`claimed`). An inspection gets the exact time of its claim, because
@@ -185,9 +187,13 @@ const QString claimPattern = uR"(
             SELECT DISTINCT ON (source) lane, created_at, id,
                    greatest(count(*) FILTER (WHERE place <= (SELECT jobs FROM room)) OVER (PARTITION BY source), 1) AS share
             FROM ranked ORDER BY source, place
+        ), held AS (
+            SELECT a.id FROM agents a
+            WHERE a.id = :agent AND a.status <> 'revoked' AND EXISTS (SELECT FROM heads)
+            FOR SHARE
         ), next AS (
             SELECT picked.id
-            FROM (SELECT * FROM heads ORDER BY created_at, id) oldest CROSS JOIN LATERAL (
+            FROM (SELECT * FROM heads WHERE EXISTS (SELECT FROM held) ORDER BY created_at, id) oldest CROSS JOIN LATERAL (
                 SELECT * FROM (
                     SELECT c.id FROM sync_jobs c
                     WHERE c.status = 'queued' AND %lane = oldest.lane
@@ -202,10 +208,6 @@ const QString claimPattern = uR"(
                       AND c.status = 'claimed' AND c.claim_expires_at <= now()
                     FOR UPDATE OF c SKIP LOCKED) lapsed) picked
             LIMIT (SELECT jobs FROM room)
-        ), held AS (
-            SELECT a.id FROM agents a
-            WHERE a.id = :agent AND a.status <> 'revoked' AND EXISTS (SELECT FROM next)
-            FOR KEY SHARE
         ), claimed AS (
             UPDATE sync_jobs j
             SET status = 'claimed', claimed_by = held.id, claim_id = gen_random_uuid(),

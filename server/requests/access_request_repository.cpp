@@ -273,7 +273,7 @@ QString insertStatement()
     forEachInserted<domain::Snapshot>(add);
     return uR"(
         INSERT INTO access_requests (%1) VALUES (%2)
-        RETURNING (SELECT count(*) FROM (SELECT FROM roles WHERE id = ANY (?::uuid[]) FOR KEY SHARE) locked) AS roles)"_s
+        RETURNING (SELECT count(*) FROM (SELECT FROM roles WHERE id = ANY (?::uuid[]) FOR SHARE) locked) AS roles)"_s
         .arg(columns.join(u", "_s), places.join(u", "_s));
 }
 

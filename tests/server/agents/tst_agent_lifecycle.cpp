@@ -2,10 +2,12 @@
 // agent holds no job and can claim none.
 #include "server/platform/crypto/agent_secret.h"
 #include "shared/crypto/sha256.h"
+#include "tests/support/deadline.h"
 #include "tests/support/services/job_fixture.h"
 
 #include <atomic>
 #include <barrier>
+#include <future>
 #include <thread>
 
 #include <QTest>
@@ -31,6 +33,8 @@ private Q_SLOTS:
     void revokingAgentRequeuesItsClaimedJobs();
     void revokeIsFinalAndIdempotent();
     void revokedAgentCannotClaimOrContinueJobs();
+    void claimWaitsForChangeToItsAgent_data();
+    void claimWaitsForChangeToItsAgent();
     void revokeDuringConcurrentClaimsLeavesNoJobClaimed();
 };
 
@@ -232,6 +236,45 @@ void TestAgentLifecycle::revokedAgentCannotClaimOrContinueJobs()
     QCOMPARE(codeOf(fixture.queue.complete(call, job.id, {.succeeded = true})), u"claim_lost"_s);
     QCOMPARE(fixture.jobStatus(job.id), u"queued"_s);
     QCOMPARE(fixture.statusOf(request), u"approved"_s);
+}
+
+void TestAgentLifecycle::claimWaitsForChangeToItsAgent_data()
+{
+    QTest::addColumn<bool>("isRevoked");
+    QTest::newRow("revocation") << true;
+    QTest::newRow("heartbeat") << false;
+}
+
+/// The revocation skips its FOR UPDATE, because PostgreSQL sometimes lets a weak lock past that.
+void TestAgentLifecycle::claimWaitsForChangeToItsAgent()
+{
+    QFETCH(bool, isRevoked);
+    JobFixture fixture;
+    const QUuid agent = fixture.mint();
+    const QUuid job = fixture.discover();
+    // An agent's first claim records its stores, which would wait for the same row.
+    QVERIFY(fixture.lifecycle.heartbeat(JobFixture::asAgent(agent), {}));
+    storage::Database other{{.url = fixture.db.url, .applicationName = u"other"_s}};
+    std::future<QUuid> claimed;
+    storage::Transaction change(other.connection());
+    if (isRevoked)
+        storage::agents::revoke(change, agent);
+    else
+        QVERIFY(storage::agents::heartbeat(change, agent, {}));
+    claimed = std::async(std::launch::async, [&] {
+        const QUuid id = fixture.claim(agent).id;
+        fixture.db.database.closeThreadConnection();
+        return id;
+    });
+    QVERIFY(test::waitUntil([&] {
+        return fixture.jobStatus(job) == u"claimed" ||
+               fixture.count("pg_stat_activity WHERE wait_event_type = 'Lock' AND "
+                             "datname = current_database()") == 1;
+    }));
+    // A claim that held a job while it waited could deadlock with the change.
+    QVERIFY(change.queryRow(u"SELECT FROM sync_jobs FOR UPDATE SKIP LOCKED"_s));
+    change.commit();
+    QCOMPARE(claimed.get(), isRevoked ? QUuid() : job);
 }
 
 void TestAgentLifecycle::revokeDuringConcurrentClaimsLeavesNoJobClaimed()
