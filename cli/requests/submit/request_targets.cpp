@@ -413,10 +413,12 @@ int submitEach(Session &session, const Invocation &given, RequestTargets targets
     while (!made && only.state && asksForOtherReason(session, given, made.error(), only.draft))
         made = sendTarget(send, only);
     api::AccessRequest request = session.orStop(std::move(made));
-    // Only a GET returns values. The request exists either way, so a failure just omits them.
+    // Only a GET returns values. The request exists either way, so a failure is only a warning.
     if (only.printsValues && request.isPending()) {
         if (const auto current = fetchRequest(session, request.id))
             takePlainValues(request, *current);
+        else
+            warnOfOmittedValues(u"request"_s, current.error());
     }
     return finishSubmission(session, given, request);
 }

@@ -142,14 +142,16 @@ client::ApiResult<SubmittedSets> trySubmitChanges(Session &session, const Reques
     return sets;
 }
 
-/// Only a GET returns values. The set exists either way, so a failure just omits them.
+/// Only a GET returns values. The set exists either way, so a failure is only a warning.
 void fetchPlainValuesOfSet(const Session &session, VisibleSet &set)
 {
     if (set.state.needsApproval == 0)
         return;
     const auto current = fetchSet(session, set.members.front());
-    if (!current)
+    if (!current) {
+        warnOfOmittedValues(u"set"_s, current.error());
         return;
+    }
     for (AccessRequest &member : set.members) {
         if (const auto later = std::ranges::find(current->members, member.id, &AccessRequest::id);
             later != current->members.end())

@@ -127,6 +127,12 @@ void takePlainValues(api::AccessRequest &request, const api::AccessRequest &late
         request.keyChanges = later.keyChanges;
 }
 
+void warnOfOmittedValues(const QString &what, const client::ApiError &error)
+{
+    printError(terminalSafe(
+        u"The %1 was created, but its values could not be shown: %2"_s.arg(what, error.toText())));
+}
+
 QStringList keyDoubts(const api::KeyChanges &changes)
 {
     QStringList doubts;

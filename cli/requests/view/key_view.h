@@ -66,6 +66,9 @@ void printIndented(const QStringList &lines);
 /// Takes the key changes from a later response for the same request, if they have plain values.
 void takePlainValues(api::AccessRequest &request, const api::AccessRequest &later);
 
+/// Says on standard error that a new request or set (`what`) will be shown without its values.
+void warnOfOmittedValues(const QString &what, const client::ApiError &error);
+
 /// Returns a terminal-safe warning for each key that probably isn't the one that the requester
 /// intended.
 [[nodiscard]] QStringList keyDoubts(const api::KeyChanges &changes);

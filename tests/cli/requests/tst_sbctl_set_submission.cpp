@@ -70,12 +70,16 @@ class TestSbctlSetSubmission : public QObject
     std::atomic<bool> m_failsFirstMember = false;
     /// If positive, the relay refuses the submission that brings it to zero.
     std::atomic<int> m_submissionsUntilRefusal = 0;
+    std::atomic<bool> m_refusesRequestDetails = false;
     QSemaphore m_release;
     std::size_t m_earlierCalls = 0;
 
     ScriptedResponse relay(const QUrl &server, const ScriptedRequest &request)
     {
         if (request.target == submitPath && --m_submissionsUntilRefusal == 0)
+            return {.status = 403};
+        if (m_refusesRequestDetails && request.method == "GET" &&
+            (request.target.startsWith("/api/v1/requests/") || request.target.contains("set_id=")))
             return {.status = 403};
         ScriptedResponse response = forward(server, request);
         if (request.target != submitPath)
@@ -473,6 +477,21 @@ private Q_SLOTS:
                      again->exitCode() == 1,
                  again->shown());
         QCOMPARE(newestSet(), undo);
+    }
+
+    /// Runs last, because it lists plain keys.
+    void plainCopySaysIfItsValuesCannotBeShown()
+    {
+        runSql(m_site->sbctl.programs.databaseUrl(),
+               R"(UPDATE workflow_definitions SET plain_keys = '["L1", "L2", "L3"]')");
+        m_refusesRequestDetails = true;
+        const auto copy = [&](const QString &keys) {
+            const QString line = u"copy /shop/prod/large/ params:/shop/prod/plain/ --yes "
+                                 u"--reason x "_s;
+            return m_site->sbctl.runLine(u"developer"_s, line + keys).ending();
+        };
+        VERIFY_MATCH(copy(u"L1"_s), u"(?s)^0 .*The request was created, but its values could"_s);
+        VERIFY_MATCH(copy(u"L2 L3"_s), u"(?s)^0 .*The set was created, but its values could"_s);
     }
 };
 
