@@ -287,6 +287,21 @@ private Q_SLOTS:
         QVERIFY2(!result.contains(u"staging-password"), qUtf8Printable(result));
     }
 
+    /// A value from another store has no type in Parameter Store, but still names its origin.
+    void approversAreWarnedAboutAHiddenValueWithoutAType()
+    {
+        VERIFY_MATCH(copy(u"eu:web/staging/app params:/shop/prod/OPTION_2 --key DB_PASSWORD "
+                          u"--as value --yes"_s),
+                     u"^0 "_s);
+        const QJsonValue request =
+            m_site->sbctl.runLine(u"approver"_s, u"-o json show "_s + m_site->pending().value(0))
+                .json();
+        QVERIFY(request[u"value_types"].toObject().isEmpty());
+        const qsizetype at =
+            request[u"warnings"].toVariant().toStringList().indexOf(u"exposes_hidden_value"_s);
+        QCOMPARE(request[u"warning_levels"][at].toString(), u"danger"_s);
+    }
+
     void hiddenKeyThatOnlyTheReadFindsStopsBeforeTheReveal()
     {
         m_site->lookUpKeys(u"web/staging/late"_s);
