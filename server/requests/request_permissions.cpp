@@ -24,12 +24,17 @@ RequestAudience audienceOf(const AccessRequest &request)
                 request.emergency ? std::optional(request.emergency->userId) : std::nullopt};
 }
 
+bool maySeeOthersRequests(const Caller &user, const ScopeTarget &place)
+{
+    return user.holdsGlobally(model::permissions::requestReadAll) ||
+           holdsFor(user, model::permissions::secretApprove, place);
+}
+
 bool maySee(const Caller &user, const RequestAudience &request)
 {
     const bool isUser = user.kind == IdentityKind::Person || user.kind == IdentityKind::Service;
     return isUser && ((user.id == request.requesterId && seesOwnRequests(user)) ||
-                      user.holdsGlobally(model::permissions::requestReadAll) ||
-                      holdsFor(user, model::permissions::secretApprove, request.place) ||
+                      maySeeOthersRequests(user, request.place) ||
                       ((request.isPending || request.emergencyUserId == user.id) &&
                        holdsEmergencyRole(user, request.emergencyRoleId, request.place)));
 }
@@ -42,8 +47,7 @@ bool maySee(const Caller &user, const AccessRequest &request)
 void hideUndo(const Caller &user, api::AccessRequest &request, std::optional<bool> isTeammate)
 {
     if (!request.undo || request.undo->requesterId == user.id ||
-        user.holdsGlobally(model::permissions::requestReadAll) ||
-        holdsFor(user, model::permissions::secretApprove, placeOf(request)))
+        maySeeOthersRequests(user, placeOf(request)))
         return;
     if (isTeammate.value_or(isOnTeam(user, placeOf(request))))
         request.undo->requestId.reset();

@@ -24,6 +24,9 @@ struct RequestAudience
 
 RequestAudience audienceOf(const AccessRequest &request);
 
+/// Returns whether the user may see everyone's requests for the secret at this place.
+bool maySeeOthersRequests(const Caller &user, const ScopeTarget &place);
+
 /// Returns whether the user may see the request. It is visible to the requester, to anyone with
 /// request.read_all, and to anyone with a secret.approve grant that covers it. Users with its
 /// emergency role can see it while it is pending, or after they have used the role on it. Routes

@@ -61,6 +61,9 @@ inline constexpr auto knownWarnings = std::to_array<KnownWarning>({
     {u"environment_gone", u"danger", u"This environment no longer exists in the project."},
     {u"newer_change", u"danger",
      u"A later request has changed the same key. This request would overwrite that change."},
+    {u"changed_by_colleague", u"danger",
+     u"Someone else's request has changed the same key since this one was submitted. This request "
+     u"would overwrite that change."},
     {u"changed_in_store", u"danger",
      u"Someone changed the secret directly in the store after this request was created. If they "
      u"changed the same keys, this request would overwrite their values."},

@@ -160,7 +160,7 @@ class Judge:
         if "changed_outside" in warnings:
             self.check(any(page.outside_count for page in secret.pages), "history",
                        f"{request} warns of a change outside, but {secret} has had none.", request=request, secret=secret)
-        if "changed_since" in warnings and request.undone:
+        if "changed_since" in warnings:
             self.check(secret.page.version is not secret.version or not secret.version or secret.version.request is not request.undone
                        or secret.page.outside_count, "history",
                        f"{request} warns of a newer value, but {secret} has none.", request=request, secret=secret)

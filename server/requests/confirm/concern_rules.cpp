@@ -49,7 +49,8 @@ bool isDecisive(const DecisionFacts &facts, const Candidate &candidate)
 Concern warningConcern(const DecisionFacts &facts, const Candidate &candidate, qsizetype index)
 {
     // Pipelines create secrets and queue several changes all the time.
-    static const QStringList ordinary{u"unseen_secret"_s, u"other_request_waits"_s};
+    static const QStringList ordinary{u"unseen_secret"_s, u"other_request_waits"_s,
+                                      u"changed_by_colleague"_s};
     const AccessRequest &request = candidate.request;
     const QString &code = request.warnings.at(index);
     // The confirmation of a set already says that it's an undo.
@@ -66,10 +67,7 @@ Concern warningConcern(const DecisionFacts &facts, const Candidate &candidate, q
     const bool isMistake = level == "danger"_L1 && !ordinary.contains(code);
     concern.weight = isMistake ? Weight::Danger : Weight::Warning;
     concern.fact = code + u' ' + concern.shown.text;
-    // Except for an undo, `changed_since` is what becomes of `other_request_waits` once that other
-    // request has been written, so scripts can still approve changes one after the other.
-    const bool isQueuedChange = code == "changed_since"_L1 && !request.undoesId;
-    concern.shown.stopsScripts = isMistake && !isQueuedChange && isDecisive(facts, candidate);
+    concern.shown.stopsScripts = isMistake && isDecisive(facts, candidate);
     if (isAboutOverwrite(code)) {
         // A second newer value has the same text as the first.
         concern.fact += QString::number(request.newerValuesUntil.micros);

@@ -79,14 +79,6 @@ void markGroups(const domain::Caller &caller, api::AccessRequest &request)
         domain::markGroupsOf(caller, domain::placeOf(request), *request.quorum);
 }
 
-/// Whether the caller may see everyone's requests for this request's secret. A scope that covers
-/// one of them also covers the others.
-bool maySeeOthersRequests(const domain::Caller &caller, const api::AccessRequest &request)
-{
-    return caller.holdsGlobally(model::permissions::requestReadAll) ||
-           domain::holdsFor(caller, model::permissions::secretApprove, domain::placeOf(request));
-}
-
 /// Says which keys the change would overwrite, and whose values. Notifications never get these
 /// texts, because their readers are unknown.
 void describeOverwrites(storage::OpenedRequest &opened, domain::WriteVisibility visible)
@@ -99,7 +91,7 @@ void describeOverwrites(storage::OpenedRequest &opened, domain::WriteVisibility 
                 domain::overwriteText(request, writes, code == "newer_change"_L1, visible));
     };
     describe(u"newer_change"_s, domain::laterWrites(found.newerValues, found.lastWrites));
-    describe(u"changed_since"_s,
+    describe(u"changed_by_colleague"_s,
              domain::colleaguesWrites(request, found.newerValues, found.lastWrites));
 }
 
@@ -111,7 +103,8 @@ std::optional<QUuid> otherRequestIdFor(const domain::Caller &caller,
     if (const domain::LaterWrite *write = domain::laterWriteIn(found.newerValues))
         other = {.id = write->requestId, .requesterId = write->requesterId};
     const bool maySee =
-        other && (other->requesterId == caller.id || maySeeOthersRequests(caller, opened.request));
+        other && (other->requesterId == caller.id ||
+                  domain::maySeeOthersRequests(caller, domain::placeOf(opened.request)));
     return maySee ? std::optional(other->id) : std::nullopt;
 }
 
@@ -573,8 +566,9 @@ AccessRequest RequestQuery::complete(storage::OpenedRequest opened, const domain
         request.keyChanges = domain::shownResult(*request.keyChanges, request, visibility);
     domain::hideUndo(caller, request);
     addWarnings(opened, visibility);
-    describeOverwrites(opened, {.keys = visibility != domain::KeyVisibility::Result,
-                                .requesters = maySeeOthersRequests(caller, request)});
+    describeOverwrites(
+        opened, {.keys = visibility != domain::KeyVisibility::Result,
+                 .requesters = domain::maySeeOthersRequests(caller, domain::placeOf(request))});
     request.otherRequestId = otherRequestIdFor(caller, opened);
     const core::Timestamp now = core::SystemClock().now();
     domain::addSentences(
@@ -654,7 +648,7 @@ void RequestQuery::addWarnings(storage::OpenedRequest &opened, domain::KeyVisibi
         warn(!found.isDeletedSince, code);
     warn(!found.isDeletedSince &&
              !domain::colleaguesWrites(request, found.newerValues, found.lastWrites).empty(),
-         u"changed_since"_s);
+         u"changed_by_colleague"_s);
     request.newerValuesUntil = domain::shownUntil(found.newerValues);
     warn(found.hasNewerValueInSet, u"newer_value_in_set"_s);
     warn(found.isPartialUndo, u"partial_undo"_s);

@@ -439,7 +439,7 @@ QString warningTextFor(const api::AccessRequest &request, const QString &code,
                        const QString &aboutGroups)
 {
     if (code == "changed_since"_L1 && !request.undoesId)
-        return u"The secret has been changed since this request was submitted. Open the request to see whether it would overwrite a newer value."_s;
+        return u"The secret has been changed several times since this request was submitted. Open the request to see whether it would overwrite a newer value."_s;
     const api::ProviderType &store = api::factsOf(request.targetProviderType);
     if (code == "allows_repeated_reveals"_L1 && createsDatabaseUser(request))
         return databaseAccessText(request);

@@ -46,6 +46,7 @@ constexpr auto shortWarnings = std::to_array<ShortWarning>({
     {.code = u"creates_unencrypted", .text = u"unencrypted"},
     {.code = u"changed_outside", .text = u"changed outside"},
     {.code = u"changed_since", .text = u"changed since"},
+    {.code = u"changed_by_colleague", .text = u"changed since"},
     {.code = u"undo_may_fail", .text = u"changed since"},
     {.code = u"exposes_hidden_value", .text = u"exposes a value"},
     {.code = u"weaker_rule", .text = u"weaker workflow"},

@@ -257,15 +257,19 @@ private Q_SLOTS:
                  u"was first submitted. This request would overwrite that change."_s);
         QVERIFY(m_broker->get(u"/api/v1/requests?status=pending&with_summary=true"_s, approver)
                     .body.contains("changed since"));
-        const QJsonValue concern =
+        const QJsonArray concerns =
             m_broker
                 ->send("POST", u"/decisions/preview"_s,
                        {{u"action"_s, u"approve"_s}, {u"request_ids"_s, QJsonArray{ids[0]}}},
                        approver)
                 .object()
                 .value(u"concerns")
-                .toArray()
-                .at(0);
+                .toArray();
+        QJsonValue concern;
+        for (const QJsonValue each : concerns) {
+            if (each[u"code"] == "changed_by_colleague"_L1)
+                concern = each;
+        }
         QCOMPARE(concern[u"text"].toString(), warningTextOf(ids[1]));
         QVERIFY(!concern[u"stops_scripts"].toBool());
         for (const QString &id : ids)
@@ -278,7 +282,7 @@ private Q_SLOTS:
         QCOMPARE(m_broker->reject(submit(), colleague).status, 200);
         hotfix();
         const QString withdrawn = submit();
-        QCOMPARE(warningsOf(withdrawn), QStringList{u"changed_since"_s});
+        QCOMPARE(warningsOf(withdrawn), QStringList{u"changed_by_colleague"_s});
         QCOMPARE(m_broker->cancel(withdrawn).status, 200);
         const QString id = submit();
         QVERIFY(warningTextOf(id).contains(u"Olga (other@example.org) has changed “K” since"_s));
@@ -310,9 +314,9 @@ private Q_SLOTS:
         };
         correct(u"K"_s, u"L"_s);
         correct(u"K"_s, u"L"_s);
-        QCOMPARE(warningsOf(id), (QStringList{u"newer_change"_s, u"changed_since"_s}));
+        QCOMPARE(warningsOf(id), (QStringList{u"newer_change"_s, u"changed_by_colleague"_s}));
         correct(u"L"_s, u"K"_s);
-        QCOMPARE(warningsOf(id), QStringList{u"changed_since"_s});
+        QCOMPARE(warningsOf(id), QStringList{u"changed_by_colleague"_s});
         hotfix({u"L"_s});
         correct(u"L"_s, u"K"_s);
         m_broker->approve(id);
