@@ -11,6 +11,7 @@ import tempfile
 import unittest
 
 from harness import BIN, PATIENT_SERVER, Server, sbctl, start, stop
+from harness.dev_instance import copy_instance
 
 
 def unwrapped(shown):
@@ -24,6 +25,7 @@ class ProgramTest(unittest.TestCase):
     server_settings = PATIENT_SERVER
     # Without a port, the server picks one.
     server_port = 0
+    needs_first_start = False
 
     def setUp(self):
         folder = tempfile.TemporaryDirectory()  # pylint: disable=consider-using-with
@@ -57,6 +59,8 @@ class ProgramTest(unittest.TestCase):
         return json.loads(self.sbctl(person, "-o", "json", *arguments, typed=typed))
 
     def start_server(self):
+        if not self.needs_first_start:
+            copy_instance(self.folder)
         self.server = Server(self.folder, port=self.server_port).dev(self.home_of("operator", **self.server_settings))
         self.addCleanup(self.server.stop)
         self.url, self.database_url, self.people = self.server.url, self.server.database_url, self.server.users

@@ -15,6 +15,7 @@ from harness import wait_for
 
 class FirstStart(programs.ProgramTest):
     server_settings = {}
+    needs_first_start = True
 
     def test_first_request_works_across_server_agent_cli_and_console(self):
         self.start_server()

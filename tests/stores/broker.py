@@ -7,6 +7,7 @@ import os
 from pathlib import Path
 
 from harness import BIN, DEADLINE_SECONDS, PATIENT_SERVER, Server, call, home, sbctl, start, stop, wait_for
+from harness.dev_instance import copy_instance
 
 
 @contextlib.contextmanager
@@ -31,6 +32,8 @@ class Broker:
             self.log_everybody_in()
 
     def start_server(self, settings):
+        if "SB_KMS_BACKEND" not in settings:
+            copy_instance(self.directory)
         self.users = self.server.dev(settings).users
 
     @property

@@ -1,20 +1,16 @@
 #include "tests/support/programs/program_fixture.h"
 
 #include "tests/support/deadline.h"
-#include "tests/support/programs/cheap_password_hash.h"
 #include "tests/support/programs/serve_process.h"
 
 #include <csignal>
 
 #include <QCoreApplication>
-#include <QDateTime>
 #include <QDir>
 #include <QElapsedTimer>
 #include <QFile>
-#include <QFileInfo>
 #include <QJsonArray>
 #include <QJsonDocument>
-#include <QLockFile>
 #include <QRegularExpression>
 #include <QTest>
 
@@ -36,75 +32,35 @@ void waitForEnd(QProcess &process)
         qFatal("%s does not end", qPrintable(process.program()));
 }
 
-/// Gives the first users the same passwords with a cheap hash.
-void cheapenLogins(const QJsonObject &ready)
+QString outputOf(QProcess &process, const QString &program, const QStringList &arguments)
 {
-    QByteArray sql;
-    for (const QJsonValue &user : ready.value("users"_L1).toArray())
-        sql += "UPDATE users SET password_hash = '" +
-               cheapPasswordHash(user[u"password"].toString().toUtf8()) + "' WHERE email = '" +
-               user[u"email"].toString().toUtf8() + "';";
-    if (QProcess::execute(u"psql"_s, {u"-Xq"_s, u"-c"_s, QString::fromUtf8(sql),
-                                      ready.value("database_url"_L1).toString()}) != 0)
-        qFatal("the passwords cannot be stored");
+    process.start(program, arguments);
+    // Another test may be creating the instance.
+    if (!process.waitForFinished(2 * deadlineMs) || process.exitCode() != 0)
+        qFatal("%s failed: %s", qPrintable(program), process.readAllStandardError().constData());
+    return QString::fromUtf8(process.readAll()).trimmed();
 }
 
-/// Starts `sb-server dev` in an empty directory and stops it when it is ready.
-void startFirst(const QString &directory)
-{
-    QProcess server;
-    server.setStandardOutputFile(directory + u"/server.out"_s);
-    server.setStandardErrorFile(directory + u"/server.log"_s);
-    const QString ready = directory + u"/ready.json"_s;
-    server.start(programPath(u"sb-server"_s),
-                 {u"dev"_s, u"--data-dir"_s, directory + u"/server"_s, u"--listen"_s,
-                  u"127.0.0.1:0"_s, u"--ready-file"_s, ready});
-    QElapsedTimer timer;
-    timer.start();
-    while (!QFile::exists(ready)) {
-        if (timer.elapsed() > deadlineMs || server.waitForFinished(20))
-            qFatal("sb-server is not ready: %s",
-                   contentOf(directory + u"/server.log"_s).constData());
-    }
-    cheapenLogins(QJsonDocument::fromJson(contentOf(ready)).object());
-    server.terminate();
-    waitForEnd(server);
-}
-
-/// Returns a directory with a stopped development instance and its output. The test programs copy
-/// it, because a first start takes a second of CPU time: it creates a cluster and hashes passwords.
+/// Returns the directory of the stopped instance that tests/support/harness/dev_instance.py keeps.
 QString keptInstance()
 {
-    const QFileInfo program(programPath(u"sb-server"_s));
-    QDir directory(QCoreApplication::applicationDirPath() + u"/instances"_s);
-    const QString path = directory.filePath(
-        u"%1-%2"_s.arg(program.lastModified().toMSecsSinceEpoch()).arg(program.size()));
-    QLockFile lock(directory.path() + u".lock"_s);
-    lock.setStaleLockTime(0);
-    if (!lock.tryLock(2 * deadlineMs))
-        qFatal("cannot lock %s", qPrintable(directory.path()));
-    if (QFile::exists(path))
-        return path;
-    // What remains here belongs to earlier builds.
-    directory.removeRecursively();
-    const QString unfinished = path + u".unfinished"_s;
-    if (!QDir().mkpath(unfinished))
-        qFatal("cannot create %s", qPrintable(unfinished));
-    startFirst(unfinished);
-    if (!QDir().rename(unfinished, path))
-        qFatal("cannot keep %s", qPrintable(path));
-    return path;
+    QProcess python;
+    python.setWorkingDirectory(qEnvironmentVariable("SB_SOURCE_DIR") + u"/tests/support"_s);
+    return outputOf(python, u"python3"_s,
+                    {u"-Bm"_s, u"harness.dev_instance"_s,
+                     QCoreApplication::applicationDirPath() + u"/instances"_s});
 }
 
 /// Copies the development instance and its output to an empty directory.
 void copyInstance(const QString &directory)
 {
-    const QString kept = keptInstance();
+    static const QString kept = keptInstance();
     QProcess copy;
-    copy.start(u"cp"_s, {u"-a"_s, u"--reflink=auto"_s, kept + u"/server"_s, kept + u"/server.out"_s,
-                         kept + u"/server.log"_s, directory});
-    if (!copy.waitForFinished(deadlineMs) || copy.exitCode() != 0)
-        qFatal("cannot copy %s", qPrintable(kept));
+    outputOf(copy, u"cp"_s,
+             {u"-a"_s, u"--reflink=auto"_s, kept + u"/data"_s, kept + u"/server.out"_s,
+              kept + u"/server.log"_s, directory});
+    if (!QDir(directory).rename(u"data"_s, u"server"_s))
+        qFatal("cannot rename the copy of %s", qPrintable(kept));
 }
 
 } // namespace
