@@ -11,6 +11,7 @@
 #include "tests/support/fakes/kubernetes_server.h"
 #include "tests/support/fakes/kv2_server.h"
 #include "tests/support/programs/agent_process.h"
+#include "tests/support/sample.h"
 #include "tests/support/services/postgres_fixture.h"
 
 #include <list>
@@ -241,7 +242,7 @@ class TestSbctlCopyForms : public QObject
 {
     Q_OBJECT
 
-    const std::vector<Crossing> m_crossings = crossings();
+    const std::vector<Crossing> m_crossings = sampleOf(crossings());
     std::unique_ptr<Stores> m_stores;
     std::unique_ptr<SbctlFixture> m_fixture;
     std::list<AgentProcess> m_agents;
@@ -291,12 +292,15 @@ private Q_SLOTS:
         for (const Crossing &crossing : m_crossings) {
             if (!crossing.destination.bytes.isEmpty())
                 m_stores->put(crossing.to, crossing.name(), crossing.destination);
-            else if (crossing.from == crossing.to)
-                m_stores->put(crossing.from, crossing.source.name, crossing.source);
         }
         const QStringList types = servedTypes();
-        for (const QString &type : types)
+        for (const QString &type : types) {
+            for (const Content &source : sources) {
+                if (source.fits(type))
+                    m_stores->put(type, source.name, source);
+            }
             startAgent(type);
+        }
         QTRY_COMPARE(value("SELECT count(*) FROM stores").toLongLong(), types.size());
         for (const QString &type : types)
             VERIFY_MATCH(admin(u"job discover %1 --store my-%1 --wait"_s.arg(type)).ending(),

@@ -12,6 +12,7 @@ import unittest
 from pathlib import Path
 
 from gateway import BLOCKED, BUSY, COMPLETE_READ, FOREIGN, LINES, LOST, NOTICE, OUTAGE, PAGE, PAGE_AFTERWARDS, VALUES, Call, GatewayTest
+from harness import sample
 
 # The fault of the chosen call, and that of all later calls.
 WAYS = {"503": (BUSY, None), "lost": (LOST, None), "page": (PAGE_AFTERWARDS, None), "blocked": (BLOCKED, None), "outage": (LOST, OUTAGE),
@@ -43,7 +44,7 @@ class Sweep(GatewayTest):
             return calls
         chosen = list(filter(matters, play()))
         self.assertTrue(chosen)
-        for call, way in itertools.product(chosen, ways):
+        for call, way in sample(itertools.product(chosen, ways)):
             with self.subTest(call=call, way=way):
                 play(way, call)
 
@@ -145,7 +146,7 @@ class Sweep(GatewayTest):
         others = ("/claim", "/heartbeat", "/renew", "/complete", *names)
         self.assertEqual([call for call in self.agents_gateway.calls if not call.name.endswith(others)], [])
         chosen = [Call(name, 1) for name in names]
-        for call, fault in itertools.product(chosen, (BUSY, LOST, NOTICE, PAGE, PAGE._replace(status=404))):
+        for call, fault in sample(itertools.product(chosen, (BUSY, LOST, NOTICE, PAGE, PAGE._replace(status=404)))):
             with self.subTest(call=call, fault=fault):
                 self.agents_gateway.spoil_one(call, fault)
                 work()

@@ -225,7 +225,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<unsigned>("seed");
         const unsigned first = std::max(1U, qEnvironmentVariable("SB_TEST_SEED").toUInt());
-        for (unsigned seed = first; seed < first + (test::isLongRun() ? 400 : 60); ++seed)
+        for (unsigned seed = first; seed < first + (test::isLongRun() ? 400 : 20); ++seed)
             QTest::addRow("SB_TEST_SEED=%u", seed) << seed;
     }
 
