@@ -74,6 +74,8 @@ private Q_SLOTS:
 private:
     BrokerFixture &broker() { return *m_fixture->broker; }
 
+    /// For a test that needs hidden tabs or the back-forward cache.
+    test::Visitor &useFullBrowser();
     /// Opens a page of the server without the proxy, and signs in there.
     void visit(const QString &name, const QString &path);
     void enterPassword(const QString &name, const QString &typed = password);
@@ -84,34 +86,40 @@ private:
     void submitTwice();
 
     std::unique_ptr<test::WebFixture> m_fixture;
-    std::unique_ptr<test::Visitor> m_person;
+    std::optional<test::Visitor> m_inShell;
+    std::optional<test::Visitor> m_inFullBrowser;
+    test::Visitor *m_person = nullptr;
 };
 
 void TestWebPages::initTestCase()
 {
     m_fixture = std::make_unique<test::WebFixture>();
-    m_person = std::make_unique<test::Visitor>();
+    m_person = &m_inShell.emplace();
 }
 
 void TestWebPages::init()
 {
     m_person->startAfresh();
+    m_person = &*m_inShell;
     broker().sql("UPDATE workflow_definitions SET min_approvers = 1, fresh_login_seconds = 0, "
                  "further_groups = '[]', notification_channels = '[]', emergency_role_id = NULL, "
                  "max_access_seconds = 0");
-    for (const QJsonValue each :
-         broker().get(u"/api/v1/requests?status=pending"_s, u"developer"_s).json().toArray())
-        QCOMPARE(
-            broker()
-                .post(u"/api/v1/requests/%1/cancel"_s.arg(each[u"id"].toString()), u"developer"_s)
-                .status,
-            200);
+    m_fixture->withdrawAll();
 }
 
 void TestWebPages::cleanupTestCase()
 {
-    m_person.reset();
+    m_inShell.reset();
+    m_inFullBrowser.reset();
     m_fixture.reset();
+}
+
+test::Visitor &TestWebPages::useFullBrowser()
+{
+    if (!m_inFullBrowser)
+        m_inFullBrowser.emplace(test::Chromium::Edition::Full).startAfresh();
+    m_person = &*m_inFullBrowser;
+    return *m_person;
 }
 
 void TestWebPages::enterPassword(const QString &name, const QString &typed)
@@ -200,7 +208,7 @@ void TestWebPages::emailLinkLeadsToApprovalAfterProviderSignIn()
 
 void TestWebPages::revealedValueIsMaskedAndLeavingWithoutCopyingNeedsConfirmation()
 {
-    test::Visitor &person = *m_person;
+    test::Visitor &person = useFullBrowser();
     broker().approve(m_fixture->submit(u"developer"_s, u"shop/staging/mailer"_s, QJsonArray()));
     m_fixture->submit(u"developer"_s, u"shop/staging/db"_s, oneValue);
     visit(u"developer"_s, u"/"_s);
@@ -548,7 +556,7 @@ void TestWebPages::formInputSurvivesSessionExpiryOnlyForSameUser()
 
 void TestWebPages::providerSignInAndFreshLoginWorkInAnotherTab()
 {
-    test::Visitor &person = *m_person;
+    test::Visitor &person = useFullBrowser();
     broker().sql("UPDATE workflow_definitions SET fresh_login_seconds = 900");
     const QString id = m_fixture->submit(u"developer"_s, u"shop/staging/db"_s, oneValue);
     const QString page = m_fixture->publicUrl + u"/requests/"_s + id;
@@ -580,7 +588,7 @@ void TestWebPages::providerSignInAndFreshLoginWorkInAnotherTab()
 
 void TestWebPages::tabsShareSignInAndSignOut()
 {
-    test::Visitor &person = *m_person;
+    test::Visitor &person = useFullBrowser();
     const QString id =
         m_fixture->submit(u"developer"_s, u"shop/staging/db"_s, oneValue, u"for two tabs"_s);
     endSessionsOfBrowser();

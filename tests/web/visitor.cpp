@@ -5,6 +5,7 @@
 
 #include <QDeadlineTimer>
 #include <QFile>
+#include <QJsonDocument>
 #include <QScopeGuard>
 #include <QTest>
 
@@ -19,13 +20,24 @@ constexpr int maxClickTries = 4;
 
 const QString prelude = uR"(
     const front = [...document.querySelectorAll('dialog[open]')].pop() ?? document.body;
-    const wanted = arguments[0];
     const isPaused = front.matches('.question:not(.settled)');
     const all = (selector) => [...front.querySelectorAll(selector)].filter((each) => each.checkVisibility());
     const reach = (element) => {
         element?.scrollIntoView({block: 'nearest'});
         return element;
     };)"_s;
+
+/// Polls inside the page, because every call through the driver is expensive. The arguments are a
+/// function body and a list with its argument.
+const QString pollForASecond = uR"((async () => {
+    const check = async (wanted) => {%1};
+    for (const end = performance.now() + 1000; performance.now() < end;) {
+        const value = await check(...%2).catch(() => false);
+        if (value) return value;
+        await new Promise((resolve) => setTimeout(resolve, 40));
+    }
+    return check(...%2);
+})())"_s;
 
 const QString fitsTheScreen = uR"(
     [document.documentElement, ...document.querySelectorAll('#scroller, #page, #inbox, dialog, .fields')]
@@ -35,31 +47,37 @@ const QString findingsOfAxe = uR"(
     return axe.run({preload: false}).then(({violations}) => violations.flatMap(
         (rule) => rule.nodes.map((node) => `${rule.id}: ${node.html} ${node.failureSummary}`)).join('\n'));)"_s;
 
-/// Until a click has reached the element, no other click has an effect.
+/// Returns the centre of the visible part of `element`. Until a click has reached the element, no
+/// other click has an effect.
 const QString aimAtElement = uR"(
-    const element = arguments[0];
+    const box = element.getClientRects()[0];
     window.aim?.abort();
     window.aim = new AbortController();
     addEventListener('click', (event) => {
         if (element.contains(event.target) && !element.closest('.question:not(.settled)')) return aim.abort();
         event.preventDefault();
         event.stopImmediatePropagation();
-    }, {capture: true, signal: aim.signal});)"_s;
+    }, {capture: true, signal: aim.signal});
+    const centre = (from, to, limit) => Math.floor((Math.max(from, 0) + Math.min(to, limit)) / 2);
+    return {x: centre(box.left, box.right, innerWidth), y: centre(box.top, box.bottom, innerHeight)};)"_s;
 
 /// If the click has led to another document, that has no `aim`.
-const QString hasMissed = uR"(
+const QString hasMissed = uR"({
     const hasMissed = window.aim?.signal.aborted === false;
     window.aim?.abort();
-    return hasMissed;)"_s;
+    hasMissed})"_s;
 
 void failAt(const QString &message, Visitor::Where where)
 {
     QTest::qFail(qUtf8Printable(message), where.file_name(), static_cast<int>(where.line()));
 }
 
-QJsonObject scriptCall(const QString &script, const QJsonValue &argument = QString())
+/// Returns null if the expression threw, returned nothing or was interrupted by a navigation.
+QJsonValue resultOf(const Reply &reply)
 {
-    return {{u"script"_s, QString(prelude + script)}, {u"args"_s, QJsonArray{argument}}};
+    const QJsonValue response = reply.object().value("value"_L1);
+    const QJsonValue value = response[u"result"][u"value"];
+    return value.isUndefined() || response[u"exceptionDetails"].isObject() ? QJsonValue() : value;
 }
 
 QJsonObject actionsOf(const QString &device, const QJsonArray &steps)
@@ -70,7 +88,9 @@ QJsonObject actionsOf(const QString &device, const QJsonArray &steps)
 
 } // namespace
 
-Visitor::Visitor()
+Visitor::Visitor(Chromium::Edition edition)
+    // Pictures should show what users see.
+    : browser(qEnvironmentVariableIsSet("SB_TEST_PICTURES") ? Chromium::Edition::Full : edition)
 {
     devTools(
         u"Browser.grantPermissions"_s,
@@ -114,34 +134,49 @@ void Visitor::signIn(const QString &address, const QString &name)
     inputs = 0;
 }
 
+Reply Visitor::attempt(const QString &expression)
+{
+    const QJsonObject parameters{
+        {u"expression"_s, expression}, {u"awaitPromise"_s, true}, {u"returnByValue"_s, true}};
+    return browser.attempt(u"/goog/cdp/execute"_s,
+                           {{u"cmd"_s, u"Runtime.evaluate"_s}, {u"params"_s, parameters}});
+}
+
 QJsonValue Visitor::waitFor(const QString &script, const QString &argument, Where where)
 {
     if (QTest::currentTestFailed())
         return {};
+    const QString poll = pollForASecond.arg(
+        QString(prelude + script), QString::fromUtf8(QJsonDocument(QJsonArray{argument}).toJson()));
     Reply reply;
     for (const QDeadlineTimer end(waitLimitMs()); !end.hasExpired(); QTest::qWait(30)) {
-        reply = browser.attempt(u"/execute/sync"_s, scriptCall(script, argument));
-        const QJsonValue value = reply.object().value("value"_L1);
-        if (reply.status == 200 && (value.isObject() || value.toBool()))
+        reply = attempt(poll);
+        if (const QJsonValue value = resultOf(reply); value.isObject() || value.toBool())
             return value;
     }
-    const Reply shown = browser.attempt(u"/execute/sync"_s,
-                                        scriptCall(u"return location + '\\n' + front.innerText"_s));
+    const Reply shown = attempt(u"{%1 location + '\\n' + front.innerText}"_s.arg(prelude));
     failAt(u"%1 (%2) gives %3 on this page:\n%4"_s.arg(script.simplified(), argument,
                                                        QString::fromUtf8(reply.body.left(300)),
-                                                       shown.object().value("value"_L1).toString()),
+                                                       resultOf(shown).toString()),
            where);
     return {};
 }
 
-bool Visitor::click(const QJsonValue &element, int clicks)
+QString Visitor::waitForElement(const QString &script, const QString &argument, Where where)
 {
-    if (browser.attempt(u"/execute/sync"_s, scriptCall(aimAtElement, element)).status != 200)
-        return false;
+    if (waitFor(u"return Boolean(window.foundElement = (() => {%1})())"_s.arg(script), argument,
+                where)
+            .isNull())
+        return {};
+    const QJsonObject reference = browser.evaluate(u"return foundElement"_s).toObject();
+    return u"/element/"_s + reference.constBegin()->toString();
+}
+
+bool Visitor::click(const QJsonObject &point, int clicks)
+{
     QJsonArray steps{QJsonObject{{u"type"_s, u"pointerMove"_s},
-                                 {u"origin"_s, element},
-                                 {u"x"_s, 0},
-                                 {u"y"_s, 0},
+                                 {u"x"_s, point[u"x"]},
+                                 {u"y"_s, point[u"y"]},
                                  {u"duration"_s, 0}}};
     for (int count = 0; count < clicks; ++count) {
         for (const QString &step : {u"pointerDown"_s, u"pointerUp"_s})
@@ -149,20 +184,20 @@ bool Visitor::click(const QJsonValue &element, int clicks)
     }
     // The page knows best whether the click has arrived. Both calls fail if it has closed the tab.
     (void)browser.attempt(u"/actions"_s, actionsOf(u"pointer"_s, steps));
-    const Reply reply = browser.attempt(u"/execute/sync"_s, scriptCall(hasMissed));
-    return !reply.object().value("value"_L1).toBool();
+    return !resultOf(attempt(hasMissed)).toBool();
 }
 
 void Visitor::press(const QString &label, int clicks, Where where)
 {
     const QString find = uR"(
-        return !isPaused && !front.querySelector('[aria-busy=true]') && reach(all('button, a, summary, label, [role=option]').findLast((each) => !each.closest('.busy') &&
+        const element = !isPaused && !front.querySelector('[aria-busy=true]') && reach(all('button, a, summary, label, [role=option]').findLast((each) => !each.closest('.busy') &&
             [each.ariaLabel, each.innerText, each.querySelector('strong, [role=option] span, nav span')?.innerText]
-                .some((text) => text === wanted || text?.startsWith(`${wanted} (`)))))"_s;
+                .some((text) => text === wanted || text?.startsWith(`${wanted} (`))));
+        if (!element) return false;)"_s;
     inputs += clicks;
     for (int tries = 0; tries < maxClickTries; ++tries) {
-        const QJsonValue element = waitFor(find, label, where);
-        if (!element.isObject() || click(element, clicks))
+        const QJsonValue point = waitFor(find + aimAtElement, label, where);
+        if (point.isNull() || click(point.toObject(), clicks))
             return;
         qInfo("A click has missed “%s”", qUtf8Printable(label));
     }
@@ -171,35 +206,35 @@ void Visitor::press(const QString &label, int clicks, Where where)
 
 void Visitor::type(const QString &label, const QString &text, Where where)
 {
-    const QJsonValue element = waitFor(
-        uR"(return wanted ? reach(all('label').findLast((each) => each.innerText === wanted)?.control)
-                          : document.activeElement.matches('input') && document.activeElement)"_s,
-        label, where);
-    if (!element.isObject())
-        return;
-    browser.evaluate(u"arguments[0].focus(); arguments[0].select()"_s, {element});
-    devTools(u"Input.insertText"_s, {{u"text"_s, text}});
+    const QString focus = uR"(
+        const field = wanted ? reach(all('label').findLast((each) => each.innerText === wanted)?.control)
+                             : document.activeElement.matches('input') && document.activeElement;
+        if (!field) return false;
+        field.focus();
+        field.select();
+        return true;)"_s;
+    if (waitFor(focus, label, where).toBool())
+        devTools(u"Input.insertText"_s, {{u"text"_s, text}});
 }
 
 void Visitor::select(const QString &label, const QString &option, Where where)
 {
-    const QJsonValue element = waitFor(uR"(
+    const QString element = waitForElement(uR"(
         const [label, text] = wanted.split('\n');
         const control = reach(all('label').findLast((each) => each.innerText === label)?.control);
         return [...control.options].find((each) => each.text === text))"_s,
-                                       label + u'\n' + option, where);
-    if (element.isObject())
-        browser.command(u"/element/%1/click"_s.arg(element.toObject().constBegin()->toString()));
+                                           label + u'\n' + option, where);
+    if (!element.isEmpty())
+        browser.command(element + u"/click"_s);
 }
 
 void Visitor::chooseFile(const QString &label, const QString &path, Where where)
 {
-    const QJsonValue input = waitFor(
+    const QString input = waitForElement(
         u"return all('button').findLast((each) => each.ariaLabel === wanted)?.nextSibling"_s, label,
         where);
-    if (input.isObject())
-        browser.command(u"/element/%1/value"_s.arg(input.toObject().constBegin()->toString()),
-                        {{u"text"_s, path}});
+    if (!input.isEmpty())
+        browser.command(input + u"/value"_s, {{u"text"_s, path}});
 }
 
 void Visitor::saveDownloadsIn(const QString &folder)
@@ -233,7 +268,7 @@ void Visitor::miss(const QString &text, Where where)
 
 void Visitor::expect(const QString &expression, Where where)
 {
-    waitFor(u"return (async () => Boolean(%1))()"_s.arg(expression), {}, where);
+    waitFor(u"return Boolean(%1)"_s.arg(expression), {}, where);
 }
 
 void Visitor::setScreen(int width, int height, bool isDark)

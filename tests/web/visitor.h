@@ -15,7 +15,7 @@ class Visitor
 public:
     using Where = std::source_location;
 
-    Visitor();
+    explicit Visitor(Chromium::Edition edition = Chromium::Edition::HeadlessShell);
 
     /// Closes all tabs for a new one, without cookies.
     void startAfresh();
@@ -55,9 +55,15 @@ public:
     int inputs = 0;
 
 private:
+    /// Evaluates an expression through DevTools, which is much cheaper than a WebDriver script.
+    Reply attempt(const QString &expression);
+    /// Runs a function body until it returns a truthy value. Returns that value, or null on
+    /// failure.
     QJsonValue waitFor(const QString &script, const QString &argument, Where where);
+    /// Like `waitFor`, for a script that returns an element. Returns the element's WebDriver path.
+    QString waitForElement(const QString &script, const QString &argument, Where where);
     /// False if the element was moved, replaced or covered. Then nothing was clicked.
-    bool click(const QJsonValue &element, int clicks);
+    bool click(const QJsonObject &point, int clicks);
     void devTools(const QString &command, const QJsonObject &parameters = {});
 
     QSize m_screen;

@@ -1,6 +1,7 @@
 #include "tests/support/programs/chromium.h"
 
 #include "tests/support/deadline.h"
+#include "tests/support/long_run.h"
 #include "tests/support/programs/serve_process.h"
 
 #include <QJsonArray>
@@ -11,7 +12,8 @@ namespace sb::test {
 
 using namespace Qt::StringLiterals;
 
-Chromium::Chromium() : m_port(freePort()), m_http(QUrl(u"http://127.0.0.1:%1"_s.arg(m_port)))
+Chromium::Chromium(Edition edition)
+    : m_port(freePort()), m_http(QUrl(u"http://127.0.0.1:%1"_s.arg(m_port)))
 {
     m_driver.start(u"chromedriver"_s, {u"--port=%1"_s.arg(m_port)});
     if (!m_driver.waitForStarted(deadlineMs))
@@ -32,7 +34,11 @@ Chromium::Chromium() : m_port(freePort()), m_http(QUrl(u"http://127.0.0.1:%1"_s.
         u"--disable-site-isolation-trials"_s, u"--disable-extensions"_s, u"--no-proxy-server"_s,
         u"--no-first-run"_s, u"--disable-gpu"_s,
         u"--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE 127.0.0.1"_s};
-    const QJsonObject options{{u"goog:chromeOptions"_s, QJsonObject{{u"args"_s, arguments}}}};
+    QJsonObject launch{{u"args"_s, arguments}};
+    // The script in /usr/bin doesn't use `exec`, so the driver couldn't kill the browser.
+    if (edition == Edition::HeadlessShell && !isLongRun())
+        launch.insert(u"binary"_s, u"/usr/lib/chromium/chromium-headless-shell"_s);
+    const QJsonObject options{{u"goog:chromeOptions"_s, launch}};
     m_session =
         command(u"/session"_s,
                 {{u"capabilities"_s, QJsonObject{{u"alwaysMatch"_s, options}}}})[u"sessionId"]

@@ -11,8 +11,16 @@ namespace sb::test {
 class Chromium
 {
 public:
-    /// An error aborts the test. Needs the packages chromium and chromium-driver.
-    Chromium();
+    enum class Edition {
+        /// The same engine without the browser around it, which needs much less CPU. It never hides
+        /// a tab and has no back-forward cache. `scripts/test --all` uses Full instead.
+        HeadlessShell,
+        Full,
+    };
+
+    /// An error aborts the test. Needs the packages chromium, chromium-driver and
+    /// chromium-headless-shell.
+    explicit Chromium(Edition edition = Edition::HeadlessShell);
     Chromium(const Chromium &) = delete;
     Chromium &operator=(const Chromium &) = delete;
     ~Chromium();
