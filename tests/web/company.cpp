@@ -80,7 +80,6 @@ void submitSampleSet(WebFixture &fixture)
 
 void submitExpiredCertificate(WebFixture &fixture)
 {
-    fixture.writeSecret(u"shop/prod/gateway"_s, R"({"CA_CERT":"a","TLS_CERT":"b","TLS_KEY":"c"})");
     const QDateTime now = QDateTime::currentDateTimeUtc();
     const QByteArray certificate = pemOf({.notBefore = now.addDays(-450).toSecsSinceEpoch(),
                                           .notAfter = now.addDays(-85).toSecsSinceEpoch()});
@@ -102,13 +101,15 @@ QString fillInbox(WebFixture &fixture)
     for (const char *name :
          {"cart", "search", "oauth", "redis", "kafka", "sentry", "cdn", "ledger", "geo", "queue"})
         rotated.append(u"shop/staging/"_s + QLatin1StringView(name));
-    fixture.addSecrets(rotated + QStringList{u"shop/prod/database"_s, u"shop/prod/smtp"_s,
-                                             u"shop/prod/payments"_s, u"shop/prod/uploads"_s,
-                                             u"shop/prod/orders"_s, u"shop/prod/shipping"_s,
-                                             u"shop/prod/invoices"_s, u"shop/prod/gateway"_s,
-                                             u"shop/staging/stripe"_s, u"shop/staging/maps"_s});
+    // Write these before the discovery. A later write would be newer than the backdated requests,
+    // which would then get the warning “changed in store”.
+    fixture.writeSecret(u"shop/prod/gateway"_s, R"({"CA_CERT":"a","TLS_CERT":"b","TLS_KEY":"c"})");
     fixture.writeSecret(u"shop/prod/database"_s,
                         R"({"DB_HOST":"a","DB_NAME":"b","DB_USER":"c","DB_PASSWORD":"d"})");
+    fixture.addSecrets(rotated + QStringList{u"shop/prod/smtp"_s, u"shop/prod/payments"_s,
+                                             u"shop/prod/uploads"_s, u"shop/prod/orders"_s,
+                                             u"shop/prod/shipping"_s, u"shop/prod/invoices"_s,
+                                             u"shop/staging/stripe"_s, u"shop/staging/maps"_s});
     for (const QString &ref : rotated)
         submitSample(fixture,
                      {"nina", qPrintable(ref), R"({"PASSWORD":{"generate":{"length":32}}})",

@@ -619,6 +619,7 @@ private Q_SLOTS:
         person.press(u"shop/prod/gateway"_s);
         person.see(u"certificate expired on "_s);
         person.see(u"1 key unchanged."_s);
+        person.miss(u"changed in store"_s);
         person.checkLayout(u"company-bad-value"_s);
         person.press(u"Waiting"_s);
 
