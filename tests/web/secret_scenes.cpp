@@ -103,6 +103,7 @@ void rotateAndUndo(Visitor &person, BrokerFixture &broker, PlayedStore &store)
     person.see(u"Approved by Marta Lindqvist."_s);
 
     person.press(u"Undo…"_s);
+    person.see(u"that the change added. No one sees the values, except those of plain keys."_s);
     person.type(u"Reason"_s, u"The database has the old one"_s);
     person.press(u"Request undo"_s);
     person.see(u"wants to undo a change in"_s);

@@ -384,7 +384,8 @@ private Q_SLOTS:
         visit(u"developer"_s, u"/requests/"_s + id).see(u"Undo…"_s);
         person.miss(u"Request again"_s);
         person.press(u"Undo…"_s);
-        person.see(u"Restoring brings back the deleted secret"_s);
+        person.see(
+            u"Restoring brings back the deleted secret and its values. No one sees the values, except those of plain keys."_s);
         person.type(u"Reason"_s, u"still needed"_s);
         person.press(u"Request undo"_s);
         person.see(u"Show original deletion"_s);

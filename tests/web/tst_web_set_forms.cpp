@@ -293,6 +293,7 @@ private Q_SLOTS:
         person.open(m_fixture->directUrl + u"/secrets/"_s + store.idOf(u"pay/a"_s));
         person.press(u"Undo set…"_s);
         person.see(u"Request undo of 3 secrets"_s);
+        person.see(u"that the set added. No one sees the values, except those of plain keys."_s);
         person.checkLayout(u"set-undo-from-history"_s);
         person.press(u"Undo only pay:pay/a…"_s);
         person.see(u"The others in its set keep their current values."_s);
