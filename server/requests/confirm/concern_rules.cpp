@@ -49,8 +49,7 @@ bool isDecisive(const DecisionFacts &facts, const Candidate &candidate)
 Concern warningConcern(const DecisionFacts &facts, const Candidate &candidate, qsizetype index)
 {
     // Pipelines create secrets and queue several changes all the time.
-    static const QStringList ordinary{u"unseen_secret"_s, u"other_request_waits"_s,
-                                      u"changed_by_colleague"_s};
+    static const QStringList ordinary{u"unseen_secret"_s, u"other_request_waits"_s};
     const AccessRequest &request = candidate.request;
     const QString &code = request.warnings.at(index);
     // The confirmation of a set already says that it's an undo.
@@ -67,7 +66,10 @@ Concern warningConcern(const DecisionFacts &facts, const Candidate &candidate, q
     const bool isMistake = level == "danger"_L1 && !ordinary.contains(code);
     concern.weight = isMistake ? Weight::Danger : Weight::Warning;
     concern.fact = code + u' ' + concern.shown.text;
-    concern.shown.stopsScripts = isMistake && isDecisive(facts, candidate);
+    // `other_request_waits` turns into `changed_by_colleague` once the other request is written,
+    // and scripts must still be able to approve changes one after the other.
+    concern.shown.stopsScripts =
+        isMistake && code != "changed_by_colleague"_L1 && isDecisive(facts, candidate);
     if (isAboutOverwrite(code)) {
         // A second newer value has the same text as the first.
         concern.fact += QString::number(request.newerValuesUntil.micros);

@@ -257,19 +257,15 @@ private Q_SLOTS:
                  u"was first submitted. This request would overwrite that change."_s);
         QVERIFY(m_broker->get(u"/api/v1/requests?status=pending&with_summary=true"_s, approver)
                     .body.contains("changed since"));
-        const QJsonArray concerns =
+        const QJsonValue concern =
             m_broker
                 ->send("POST", u"/decisions/preview"_s,
                        {{u"action"_s, u"approve"_s}, {u"request_ids"_s, QJsonArray{ids[0]}}},
                        approver)
                 .object()
                 .value(u"concerns")
-                .toArray();
-        QJsonValue concern;
-        for (const QJsonValue each : concerns) {
-            if (each[u"code"] == "changed_by_colleague"_L1)
-                concern = each;
-        }
+                .toArray()
+                .at(0);
         QCOMPARE(concern[u"text"].toString(), warningTextOf(ids[1]));
         QVERIFY(!concern[u"stops_scripts"].toBool());
         for (const QString &id : ids)
