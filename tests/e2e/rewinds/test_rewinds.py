@@ -232,8 +232,9 @@ class StartingServer(RewindTest):
         kill(self.agent)
         protected, unprotected = self.approved("app/db", "older"), self.approved("app/new", "older")
         pending = self.submit("app/other", "pending")
-        last_kept = self.sql("SELECT max(occurred_at) FROM audit_events")
-        self.sql("SELECT pg_create_restore_point('earlier')")
+        # The lock keeps the server's background work from adding an event between the two statements.
+        last_kept = self.sql("""BEGIN; LOCK audit_events IN SHARE MODE; SELECT max(occurred_at) FROM audit_events;
+                                SELECT pg_create_restore_point('earlier'); COMMIT""").splitlines()[0]
         self.write_twice(protected)
         self.wait_until(self.approved("app/new", "newest"), "executed")
         self.stop(self.port)
