@@ -14,7 +14,7 @@ from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 
 from company import Foundation
-from harness import ProgramError, is_sampling, sample
+from harness import ProgramError
 from newer.judge import BrokenPromise
 from newer.plots import CASES, PLOTS, random_steps
 from newer.scene import Scene
@@ -43,7 +43,7 @@ def play(scene, reached, steps_for):
 
 def run_store(foundation, store_type, options, first_seed):
     """Returns the cases that the scenarios have reached, or None if one has failed."""
-    seeds, end = options.seed or sample(FIXED_SEEDS), time.monotonic() + (options.seconds or 0)
+    seeds, end = options.seed or FIXED_SEEDS, time.monotonic() + (options.seconds or 0)
     if options.seconds:
         seeds = itertools.takewhile(lambda _: time.monotonic() < end, itertools.count(first_seed))
     plots = [options.plot.split("; ")] if options.plot else [] if options.seed or options.seconds else PLOTS
@@ -82,7 +82,7 @@ def main():
         foundation.database.drop()
     if None in results:
         return 1
-    if not (options.seed or options.plot or options.seconds or is_sampling()) and (missed := CASES.difference(*results)):
+    if not (options.seed or options.plot or options.seconds) and (missed := CASES.difference(*results)):
         print("FAILED: no scenario reached these cases:", *(f"{result} ({tag})" for result, tag in sorted(missed)), sep="\n    ")
         return 1
     return 0

@@ -2,7 +2,6 @@
 
 import sys
 
-from harness import sample
 from sweep import Sweep, run_sweep
 from text_fields import text_fields
 
@@ -18,7 +17,7 @@ SHAPES = {
 
 class TextSweep(Sweep):
     def sweep(self, operation, request, reads_body):
-        for field in sample(text_fields(self.description, operation, request)):
+        for field in text_fields(self.description, operation, request):
             if self.is_new(field.name, field.is_sent):
                 self.check(field, request, reads_body)
 

@@ -12,7 +12,8 @@ cd "$directory"
 unset SB_TEST_ALL
 export CI=true GIT_CONFIG_GLOBAL=/dev/null
 
-mkdir scripts
+mkdir scripts tests
+echo elsewhere >tests/rotating.txt
 ln -s /bin/true scripts/install-clang
 ln -s /bin/true scripts/unpack-sk-dummy
 install() { echo "install $*"; }
@@ -103,6 +104,15 @@ check --tsan 0 tsan:plain
 check "-- -R lengthy" 0 quick:lengthy
 check "-- -R nothing" 2
 check "--all nothing" 2
+
+echo "--full runs a quarter of the rotating tests, and names the others"
+printf '%s\n' '# A comment.' plain guard '' slowish lengthy >tests/rotating.txt
+SB_TEST_SEED=3 check --full 0 quick:plain
+says '== passed after .*\. Not run with this seed: guard slowish lengthy'
+SB_TEST_SEED=4 check --full 0 quick:lengthy
+check "--full -- -R ^(plain|guard)$" 0 quick:{plain,guard}
+check full 0 quick:{plain,guard,slowish,lengthy}
+check --asan 0 asan:{plain,guard,slowish,lengthy}
 
 echo "a name runs just that test or folder"
 check slowish 0 quick:slowish

@@ -7,8 +7,8 @@ from .errors import ProgramError
 from .paths import BIN, BUILD, SOURCE
 from .ports import free_port
 from .processes import kill, run, start, stop
-from .samples import is_sampling, sample
+from .samples import sample
 from .server import JWT_SECRET, KEYS, Server
 
 __all__ = ["BIN", "BUILD", "DEADLINE_SECONDS", "JWT_SECRET", "KEYS", "PASSWORD", "PATIENT_SERVER", "SOURCE", "Database", "ProgramError", "Server",
-           "call", "free_port", "home", "is_sampling", "kill", "psql", "run", "sample", "sbctl", "start", "stop", "wait_for", "wait_for_log"]
+           "call", "free_port", "home", "kill", "psql", "run", "sample", "sbctl", "start", "stop", "wait_for", "wait_for_log"]

@@ -9,14 +9,10 @@ from typing import TypeVar
 Case = TypeVar("Case")
 
 
-def is_sampling() -> bool:
-    return "SB_TEST_SEED" in os.environ and "SB_TEST_ALL" not in os.environ
-
-
 def sample(cases: Iterable[Case]) -> list[Case]:
     """Returns a quarter of the cases in their order, chosen by SB_TEST_SEED. Returns all of them without a seed, or with SB_TEST_ALL."""
     every = list(cases)
-    if not is_sampling():
+    if "SB_TEST_SEED" not in os.environ or "SB_TEST_ALL" in os.environ:
         return every
     chosen = random.Random(os.environ["SB_TEST_SEED"]).sample(range(len(every)), math.ceil(len(every) / 4))
     return [every[index] for index in sorted(chosen)]
