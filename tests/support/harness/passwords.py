@@ -7,7 +7,7 @@ from .errors import ProgramError
 
 
 def cheapen_password(email: str, password: str) -> str:
-    """Returns SQL that gives the user's password a hash with the lowest cost. The hash contains its cost, so the server verifies it like any other."""
+    """Returns SQL that stores the password with the cheapest hash. A hash contains its cost, so the server verifies it like any other."""
     sodium = ctypes.CDLL(ctypes.util.find_library("sodium"))
     text, given = ctypes.create_string_buffer(sodium.crypto_pwhash_strbytes()), password.encode()
     passes, memory = ctypes.c_ulonglong(sodium.crypto_pwhash_opslimit_min()), ctypes.c_size_t(sodium.crypto_pwhash_memlimit_min())
