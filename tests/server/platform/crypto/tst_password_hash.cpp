@@ -5,7 +5,6 @@
 #include <array>
 #include <ctime>
 #include <sodium.h>
-#include <vector>
 
 #include <QTest>
 
@@ -110,24 +109,23 @@ void TestPasswordHash::malformedOrForeignHashNeverVerifies()
     QVERIFY(!crypto::verifyPassword(hash, aPassword()));
 }
 
-/// S10: an unknown account costs as much time as a known one, from the first call on. The fastest
-/// of five calls counts, so that other load on the machine does not matter.
+/// S10: an unknown account costs as much time as a known one. A shared core can change its speed
+/// within seconds, so this compares calls that follow each other, and takes the median of five.
 void TestPasswordHash::verifyTakesSimilarTimeForUnknownUser()
 {
     const QString hash = crypto::hashPassword(aPassword());
-    const auto fastest = [](const QString &of) {
-        std::vector<qint64> times;
-        for (int turn = 0; turn < 5; ++turn) {
-            const qint64 before = test::threadNanoseconds();
-            (void)crypto::verifyPassword(of, core::SecretBytes::copyOf("wrong password"));
-            times.push_back(test::threadNanoseconds() - before);
-        }
-        return static_cast<double>(*std::min_element(times.begin(), times.end()));
+    const auto costOf = [](const QString &stored) {
+        const qint64 before = test::threadNanoseconds();
+        (void)crypto::verifyPassword(stored, core::SecretBytes::copyOf("wrong password"));
+        return static_cast<double>(test::threadNanoseconds() - before);
     };
-    const double nobody = fastest({});
-    const double somebody = fastest(hash);
-    qInfo("nobody %.1f ms, somebody %.1f ms", nobody / 1e6, somebody / 1e6);
-    QVERIFY(nobody > somebody * 0.5 && nobody < somebody * 2);
+    std::array<double, 5> ratios{};
+    for (double &ratio : ratios)
+        ratio = costOf({}) / costOf(hash);
+    std::ranges::sort(ratios);
+    const double median = ratios[2];
+    qInfo("an unknown account costs %.2f times as much", median);
+    QVERIFY(median > 0.5 && median < 2);
 }
 
 QTEST_APPLESS_MAIN(TestPasswordHash)
