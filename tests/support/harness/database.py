@@ -4,7 +4,7 @@ import itertools
 import os
 
 from .deadline import DEADLINE_SECONDS
-from .passwords import cheapen_password
+from .passwords import cheap_password_sql
 from .paths import BIN
 from .processes import run
 
@@ -53,4 +53,4 @@ class Database:
 
     def add_user(self, email: str, role: str, programs: str = BIN) -> None:
         self.run_command("user", "add", "--email", email, "--role", role, "--password-stdin", typed=PASSWORD + "\n", programs=programs)
-        self.sql(cheapen_password(email, PASSWORD))
+        self.sql(cheap_password_sql(email, PASSWORD))

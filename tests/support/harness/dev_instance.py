@@ -11,7 +11,7 @@ from pathlib import Path
 
 from .database import psql
 from .deadline import PATIENT_SERVER
-from .passwords import cheapen_password
+from .passwords import cheap_password_sql
 from .paths import BIN, BUILD
 from .processes import run
 from .server import Server
@@ -21,7 +21,7 @@ def create_instance(folder: Path) -> None:
     folder.mkdir(parents=True)
     server = Server(str(folder), name="server").dev(PATIENT_SERVER)
     try:
-        psql(server.database_url, "".join(cheapen_password(user["email"], user["password"]) for user in server.users.values()))
+        psql(server.database_url, "".join(cheap_password_sql(user["email"], user["password"]) for user in server.users.values()))
     finally:
         server.stop()
     # Tests kill processes, but the machine keeps running, so what they wrote needn't reach the disk.
@@ -46,7 +46,7 @@ def kept_instance(place: Path) -> Path:
 
 
 def copy_instance(folder: str) -> None:
-    """Saves a `Server` in `folder` its first start, unless it has had one. Tests that give the server its own keys can't use this."""
+    """Lets a `Server` in `folder` skip its first start. Does nothing if it already has data. Not for servers that get their own keys."""
     if not Path(folder, "data").exists():
         # PostgreSQL requires the right owner and mode, so the copy keeps both.
         run(["cp", "-a", "--reflink=auto", str(kept_instance(Path(BUILD, "tests/instances")) / "data"), folder])

@@ -6,7 +6,7 @@ import ctypes.util
 from .errors import ProgramError
 
 
-def cheapen_password(email: str, password: str) -> str:
+def cheap_password_sql(email: str, password: str) -> str:
     """Returns SQL that stores the password with the cheapest hash. A hash contains its cost, so the server verifies it like any other."""
     sodium = ctypes.CDLL(ctypes.util.find_library("sodium"))
     text, given = ctypes.create_string_buffer(sodium.crypto_pwhash_strbytes()), password.encode()
