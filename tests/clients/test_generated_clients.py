@@ -2,8 +2,8 @@
 """Clients from openapi-generator for Go and Java compile and work with the server.
 
 They are generated from an older API description, so the server's responses contain members that they
-do not know. The generator comes from PyPI and the libraries for Java from Maven Central, all with
-fixed versions. The Go client needs only Go.
+do not know. The generator comes from PyPI, and the clients' libraries from Maven Central and the Go
+module proxy, all with fixed versions.
 """
 
 import json
@@ -77,7 +77,7 @@ class GeneratedClients(unittest.TestCase):
         os.mkdir(f"{client}/program")
         shutil.copy(f"{HERE}/main.go", f"{client}/program")
         shutil.rmtree(f"{client}/test", ignore_errors=True)
-        output = run("go", "run", "./program", cwd=client, env={**self.environment, "GOFLAGS": "-mod=mod", "GOPROXY": "off", "GOTOOLCHAIN": "local"})
+        output = run("go", "run", "./program", cwd=client, env={**self.environment, "GOFLAGS": "-mod=mod", "GOTOOLCHAIN": "local"})
         self.assertEqual(output, "true 409 not_pending\n")
 
     def test_java_client_works_against_server(self):
