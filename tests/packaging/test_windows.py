@@ -101,7 +101,7 @@ def picture(name):
 class Windows(programs.ProgramTest):
     def home_of(self, person, **more):
         tls = {"SB_TLS_CERT_FILE": f"{self.folder}/server.crt", "SB_TLS_KEY_FILE": f"{self.folder}/server.key"} if person == "operator" else {}
-        return super().home_of(person, SB_CA_FILE=self.issuer, SB_CP_CA_FILE=self.issuer, **tls, **more)
+        return super().home_of(person, SB_CA_FILE=self.issuer, **tls, **more)
 
     def setUp(self):
         super().setUp()
@@ -120,7 +120,7 @@ class Windows(programs.ProgramTest):
         self.start_server()
         self.log_in("admin", "approver", "developer")
         self.write_secret(SECRET, {"PASSWORD": "rose"})
-        self.start_agent()
+        self.start_agent(SB_CP_CA_FILE=self.issuer)
         # Until a store works and a folder is protected, the overview shows only the first steps.
         self.sbctl("admin", "job", "discover", "file", "--wait")
         self.sbctl("admin", "policy", "create", "kitchen", "--workflow", "standard", "--match", "secret_ref_prefix=küche/")
@@ -153,10 +153,11 @@ class Windows(programs.ProgramTest):
     def log_in_exe(self, **more):
         return self.sbctl_exe("login", self.admin["email"], "--password-stdin", given=self.admin["password"].encode() + b"\r\n", **more)
 
-    def approved(self, *request, given=b""):
-        made = json.loads(self.sbctl_exe("-o", "json", "request", *request, "--justification", "Grüße aus 東京", given=given))
+    def approved(self, *request, given=b"", is_mistake=False):
+        confirmation = ["--yes"] if is_mistake else []
+        made = json.loads(self.sbctl_exe("-o", "json", "request", *request, "--justification", "Grüße aus 東京", *confirmation, given=given))
         self.assertEqual(made["justification"], "Grüße aus 東京")
-        self.sbctl("approver", "request", "approve", made["id"])
+        self.sbctl("approver", "request", "approve", made["id"], *confirmation)
         self.assertIn(b"executed", self.sbctl_exe("request", "watch", made["id"]))
         return made["id"]
 
@@ -245,7 +246,8 @@ class Windows(programs.ProgramTest):
         self.assertNotIn(self.admin["password"], screen())
 
     def use_sbctl(self):
-        self.approved("patch", "file", SECRET, "--value-stdin", "KEY", given=LINES)
+        # The value checks report the control character.
+        self.approved("patch", "file", SECRET, "--value-stdin", "KEY", given=LINES, is_mistake=True)
         self.assertEqual(self.secret(SECRET)["KEY"], LINES.decode())
         read = self.approved("read", "file", SECRET, "--key", "KEY", "--key", "PASSWORD")
         self.assertEqual(self.sbctl_exe("reveal", read, "--key", "KEY"), LINES)
