@@ -74,8 +74,11 @@ const domain::CallContext &Transaction::call() const
 QueryResult Transaction::run(const QString &sql, std::span<const SqlValue> values)
 {
     requireOpen(m_isOpen);
-    return m_access == Access::OneSelect && !m_isJoined ? m_connection.runAlone(sql, values)
-                                                        : m_connection.run(sql, values);
+    if (m_access != Access::OneSelect)
+        return m_connection.run(sql, values);
+    if (const QString last = std::exchange(m_lastStatement, sql); !last.isNull() && last != sql)
+        throw std::logic_error("a second statement without a transaction");
+    return m_isJoined ? m_connection.run(sql, values) : m_connection.runAlone(sql, values);
 }
 
 std::vector<Row> Transaction::query(const QString &sql, std::initializer_list<SqlValue> values)

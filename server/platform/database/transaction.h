@@ -31,7 +31,8 @@ enum class Access {
     ReadWrite,
     /// All statements see the same snapshot.
     ReadOnly,
-    /// For a single SELECT, which needs no BEGIN or COMMIT.
+    /// For a single SELECT, which needs no BEGIN or COMMIT. It may be repeated, but any other
+    /// statement throws std::logic_error, because their results could contradict each other.
     OneSelect
 };
 
@@ -117,6 +118,8 @@ private:
     Access m_access;
     const domain::CallContext *m_call = nullptr;
     QUuid m_lastAuditEvent;
+    /// Only used with Access::OneSelect.
+    QString m_lastStatement;
     bool m_isJoined;
     bool m_isCallerRead = false;
     bool m_isOpen = true;

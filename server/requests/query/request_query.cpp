@@ -314,34 +314,31 @@ Result<AccessRequest> RequestQuery::get(const domain::CallContext &call, const Q
     const auto extras = call.actor.holdsSomewhere(model::permissions::secretApprove)
                             ? storage::RequestExtras::ForVoter
                             : storage::RequestExtras::None;
-    const auto query = [&](Transaction &tx) { return details(tx, call, id, extras); };
-    auto request = m_unitOfWork.readOnce(query);
-    if (request && askForKeys(call, *request))
-        request = m_unitOfWork.readOnce(query);
-    if (!request)
-        return failure(request);
-    m_unitOfWork.readOnce([&](Transaction &tx) { markOutdatedRule(tx, *request); });
-    if (request->isReadyToReveal() && m_unitOfWork.readOnce([&](Transaction &tx) {
-            return storage::request_warnings::isChangedAfterRead(tx, id);
-        }))
-        domain::addWarning(*request, u"changed_after_read"_s);
-    // The history reveals requests that the caller may not see, so only include it when the caller
-    // has to decide this request.
-    if (!request->mayDecide || request->requesterId == call.actor.id)
-        request->history.reset();
-    if (request->isPending() && request->requesterId == call.actor.id &&
-        domain::checkActsAsRequester(call.actor))
-        request->reminders = m_unitOfWork.readOnce([&](Transaction &tx) {
-            return domain::remindersOf(
+    const auto query = [&](Transaction &tx) {
+        auto request = details(tx, call, id, extras);
+        if (!request)
+            return request;
+        markOutdatedRule(tx, *request);
+        if (request->isReadyToReveal() && storage::request_warnings::isChangedAfterRead(tx, id))
+            domain::addWarning(*request, u"changed_after_read"_s);
+        // The history reveals requests that the caller may not see, so only include it when the
+        // caller has to decide this request.
+        if (!request->mayDecide || request->requesterId == call.actor.id)
+            request->history.reset();
+        if (request->isPending() && request->requesterId == call.actor.id &&
+            domain::checkActsAsRequester(call.actor))
+            request->reminders = domain::remindersOf(
                 *request, storage::voters::reminderFacts(tx, *request, m_hasMailServer,
                                                          storage::voters::Approvers::One));
-        });
-    if (withApprovers && request->isPending() && !request->quorum)
-        request->possibleApprovers = m_unitOfWork.readOnce([&](Transaction &tx) {
-            return api::PossibleApprovers{
+        if (withApprovers && request->isPending() && !request->quorum)
+            request->possibleApprovers = api::PossibleApprovers{
                 .people = storage::voters::eligible(tx, id, domain::maxApproversNamed),
                 .roleName = request->snapshot.approverRoleName};
-        });
+        return request;
+    };
+    auto request = m_unitOfWork.read(query);
+    if (request && askForKeys(call, *request))
+        request = m_unitOfWork.read(query);
     return request;
 }
 
@@ -352,8 +349,11 @@ Result<api::AccessRequest> RequestQuery::getWithValueDetails(const domain::CallC
     auto request = get(call, id, withApprovers);
     if (!request)
         return failure(request);
-    m_unitOfWork.readOnce([&](Transaction &tx) { addValueDetails(tx, call.actor, {&*request}); });
-    if (domain::lacksValuesToDecide(*request) && askForKeys(call, *request))
+    const bool lacksValues = m_unitOfWork.read([&](Transaction &tx) {
+        addValueDetails(tx, call.actor, {&*request});
+        return domain::lacksValuesToDecide(*request);
+    });
+    if (lacksValues && askForKeys(call, *request))
         request->keyChanges.value().isRefreshing = true;
     return api::AccessRequest(std::move(*request));
 }

@@ -42,7 +42,7 @@ class TestAgentSilence : public QObject
             {u"agent"_s, m_fixture->lifecycle.get(m_agent)->isOnline()},
             {u"request"_s, !request.warnings.contains(u"no_live_agent"_s)},
             {u"order of jobs"_s, request.warnings.contains(u"earlier_change_waits"_s)}};
-        return m_fixture->unitOfWork.readOnce([&](storage::Transaction &tx) {
+        return m_fixture->unitOfWork.read([&](storage::Transaction &tx) {
             const QUuid store = request.storeId.value();
             online[u"dashboard"_s] = storage::agents::countByStatus(tx).active == 1;
             online[u"explanation"_s] = storage::agents::countMatching(tx, request).live == 1;

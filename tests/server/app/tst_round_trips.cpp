@@ -69,8 +69,8 @@ const std::vector<CountedRead> &countedReads()
         {"/api/v1/users/me", "", 1},
         {"/api/v1/auth/second-factor", "", 2},
         {"/api/v1/permissions", "", 1},
-        // An approver's results of the value checks take one more for a pending change.
-        {"/api/v1/requests/{id}", "request", 5},
+        // An approver's results of the value checks take two more for a pending change.
+        {"/api/v1/requests/{id}", "request", 7},
         {"/api/v1/roles/{id}", "role", 5},
         {"/api/v1/workflows/{id}", "workflow", 2},
         {"/api/v1/policies/{id}", "policy", 2},
@@ -372,16 +372,16 @@ void TestRoundTrips::requestFetchMakesExpectedRoundTripsInEachState()
     const QString pending = submitted.object().value("id"_L1).toString();
     // Without a mail server, channels and an emergency role, a reminder would reach nobody. Two of
     // these round trips compare a pending request's rule with the current one.
-    expect(pending, u"developer"_s, 4);
+    expect(pending, u"developer"_s, 5);
     // With a channel, the requester learns whether they can remind.
     m_fixture->sql(
         R"(UPDATE access_requests SET notification_channels = '["slack:https://localhost/a"]' WHERE id = ')" +
         pending.toLatin1() + "'");
-    expect(pending, u"developer"_s, 5);
+    expect(pending, u"developer"_s, 6);
     // Who may decide gets the history, too.
-    expect(pending, u"admin"_s, 4);
-    expect(m_ids["approved"], u"admin"_s, 2);
-    expect(m_ids["executed"], u"admin"_s, 2);
+    expect(pending, u"admin"_s, 5);
+    expect(m_ids["approved"], u"admin"_s, 3);
+    expect(m_ids["executed"], u"admin"_s, 3);
 }
 
 void TestRoundTrips::everyGetRouteHasRoundTripCount()

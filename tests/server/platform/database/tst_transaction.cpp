@@ -66,6 +66,7 @@ private Q_SLOTS:
     void nestedTransactionRollsBackIndependently();
     void failedNestedTransactionCanRollBackEnclosingOne();
     void singleSelectModeLeavesNoOpenTransaction();
+    void singleSelectModeRefusesASecondStatement();
     void readOnlyTransactionSeesConsistentSnapshot();
     void writeTransactionSeesLaterCommitsRegardlessOfDefaultIsolation_data();
     void writeTransactionSeesLaterCommitsRegardlessOfDefaultIsolation();
@@ -296,6 +297,14 @@ void TestTransaction::failedNestedTransactionCanRollBackEnclosingOne()
         QVERIFY_THROWS_EXCEPTION(std::logic_error, whole.commit());
     }
     QCOMPARE(projects(), before);
+}
+
+void TestTransaction::singleSelectModeRefusesASecondStatement()
+{
+    Transaction tx(connection(), Access::OneSelect);
+    QVERIFY(tx.queryRow(countProjects));
+    QVERIFY(tx.queryRow(countProjects));
+    QVERIFY_THROWS_EXCEPTION(std::logic_error, tx.query(u"SELECT FROM environments"_s));
 }
 
 void TestTransaction::singleSelectModeLeavesNoOpenTransaction()

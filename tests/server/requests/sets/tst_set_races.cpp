@@ -136,6 +136,32 @@ private Q_SLOTS:
         QCOMPARE(statuses, QList<int>(2, 201));
         QCOMPARE(added, u"20"_s);
     }
+
+    void aRequestAndItsSetAreReadFromOneSnapshot()
+    {
+        const QByteArray cancelOnceReadWaits = R"(
+            DO $$ BEGIN
+                LOCK TABLE approvals;
+                FOR look IN 1..1000 LOOP
+                    PERFORM pg_sleep(0.02), pg_stat_clear_snapshot();
+                    EXIT WHEN EXISTS (SELECT FROM pg_stat_activity WHERE pg_backend_pid() = ANY (pg_blocking_pids(pid)));
+                END LOOP;
+                UPDATE access_requests SET status = 'cancelled' WHERE status = 'pending';
+            END $$)";
+        const QByteArray isLockedOrCancelled = R"(
+            SELECT EXISTS (SELECT FROM pg_locks JOIN pg_stat_activity USING (pid)
+                           WHERE datname = current_database() AND relation = 'approvals'::regclass AND mode = 'AccessExclusiveLock')
+                OR NOT EXISTS (SELECT FROM access_requests WHERE status = 'pending'))";
+        // A connection that runs a statement for the first time waits for the lock while preparing
+        // it, and takes its snapshot afterwards. So this needs several rounds.
+        for (int round = 0; round < rounds; ++round) {
+            const QString id = m_broker->submitSet(twoSecrets).front();
+            const std::jthread canceller([&] { m_broker->sql(cancelOnceReadWaits); });
+            QTRY_COMPARE(m_broker->value(isLockedOrCancelled), u"t"_s);
+            const QJsonObject request = m_broker->request(id, developer);
+            QCOMPARE(request[u"set"][u"status"], request[u"status"]);
+        }
+    }
 };
 
 QTEST_GUILESS_MAIN(TestSetRaces)
