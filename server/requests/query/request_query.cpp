@@ -319,8 +319,7 @@ Result<AccessRequest> RequestQuery::get(const domain::CallContext &call, const Q
         if (!request)
             return request;
         markOutdatedRule(tx, *request);
-        if (request->isReadyToReveal() && storage::request_warnings::isChangedAfterRead(tx, id))
-            domain::addWarning(*request, u"changed_after_read"_s);
+        markOutdatedReads(tx, {&*request});
         // The history reveals requests that the caller may not see, so only include it when the
         // caller has to decide this request.
         if (!request->mayDecide || request->requesterId == call.actor.id)
@@ -530,6 +529,20 @@ void RequestQuery::addValueDetails(Transaction &tx, const domain::Caller &caller
             continue;
         request->valueChecks = results.value(request->id);
         request->summary = domain::summaryOf(*request, now);
+    }
+}
+
+void RequestQuery::markOutdatedReads(Transaction &tx, const std::vector<AccessRequest *> &requests)
+{
+    QList<QUuid> ids;
+    for (const AccessRequest *request : requests) {
+        if (request->isReadyToReveal())
+            ids.append(request->id);
+    }
+    const QSet<QUuid> outdated = storage::request_warnings::outdatedReadsAmong(tx, ids);
+    for (AccessRequest *request : requests) {
+        if (outdated.contains(request->id))
+            domain::addWarning(*request, u"changed_after_read"_s);
     }
 }
 

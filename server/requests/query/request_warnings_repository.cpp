@@ -1,6 +1,7 @@
 #include "server/requests/query/request_warnings_repository.h"
 
 #include "server/inventory/secret_page_repository.h"
+#include "server/platform/database/id_array.h"
 #include "server/platform/database/json_text.h"
 #include "server/requests/decide/newer_value_repository.h"
 #include "server/requests/values/secret_wrap_repository.h"
@@ -334,20 +335,27 @@ bool request_warnings::hasForeignRival(Transaction &tx, const QUuid &secretId,
         .has_value();
 }
 
-bool request_warnings::isChangedAfterRead(Transaction &tx, const QUuid &readId)
+QSet<QUuid> request_warnings::outdatedReadsAmong(Transaction &tx, const QList<QUuid> &readIds)
 {
     // Check for later requests in addition to comparing versions, because not every agent reports a
     // version, and a request with an unknown outcome has none.
-    static const QString findChange = uR"(
-        SELECT (SELECT s.missing_at > r.decided_at OR s.known_until > r.decided_at AND s.version <> r.version_read
+    static const QString findChanges = uR"(
+        SELECT r.id,
+               (SELECT s.missing_at > r.decided_at OR s.known_until > r.decided_at AND s.version <> r.version_read
                 FROM secrets s WHERE s.id = (SELECT sb_secret_id(r.secret_id))) OR %1 AS is_changed
-        FROM access_requests r, sb_same_secrets(r.secret_id) AS same_ids WHERE r.id = ?)"_s.arg(
-        secretHasRequest.arg(uR"(
+        FROM access_requests r, sb_same_secrets(r.secret_id) AS same_ids WHERE r.id = ANY ((SELECT ?::uuid[])::uuid[]))"_s
+                                           .arg(secretHasRequest.arg(uR"(
         n.type = 'patch' AND (n.status = 'executed' OR n.outcome = 'unknown') AND n.finished_at > r.finished_at
         AND NOT n.deletes_secret AND NOT n.restores_secret AND (n.version_after = r.version_read) IS NOT TRUE)"_s));
 
-    const auto row = tx.queryRow(findChange, {readId});
-    return row && row->flag("is_changed"_L1);
+    QSet<QUuid> outdated;
+    if (readIds.isEmpty())
+        return outdated;
+    for (const auto rows = tx.query(findChanges, {arrayOf(readIds)}); const Row &row : rows) {
+        if (row.flag("is_changed"_L1))
+            outdated.insert(row.uuid("id"_L1));
+    }
+    return outdated;
 }
 
 bool request_warnings::isWrittenAfterUndo(Transaction &tx, const QUuid &undoId)

@@ -12,6 +12,7 @@
 #include <optional>
 
 #include <QList>
+#include <QSet>
 #include <QString>
 #include <QUuid>
 
@@ -155,8 +156,8 @@ namespace request_warnings {
 /// own requests are ignored, because the draft may be correcting one of them.
 [[nodiscard]] bool hasForeignRival(Transaction &tx, const QUuid &secretId,
                                    const api::RequestDraft &draft, const QUuid &requesterId);
-/// Returns whether the secret is known to have changed since this read was executed.
-[[nodiscard]] bool isChangedAfterRead(Transaction &tx, const QUuid &readId);
+/// Returns the reads whose secrets are known to have changed since they were executed.
+[[nodiscard]] QSet<QUuid> outdatedReadsAmong(Transaction &tx, const QList<QUuid> &readIds);
 /// See RequestWarnings::isWrittenAfterUndo.
 [[nodiscard]] bool isWrittenAfterUndo(Transaction &tx, const QUuid &undoId);
 /// Adds the warnings that only an undo can have. They have their own query, because few requests

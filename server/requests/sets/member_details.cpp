@@ -76,8 +76,9 @@ void RequestQuery::addMemberDetails(storage::Transaction &tx, const domain::Call
     }
     auto completed = completeMany(tx, caller, all, &set);
     const auto addressOf = [](domain::AccessRequest &one) { return &one; };
-    m_plainChanges.addValues(
-        tx, caller, completed | std::views::transform(addressOf) | std::ranges::to<std::vector>());
+    const auto each = completed | std::views::transform(addressOf) | std::ranges::to<std::vector>();
+    markOutdatedReads(tx, each);
+    m_plainChanges.addValues(tx, caller, each);
     for (const auto &[details, member] : std::views::zip(completed, members))
         copyDetails(details, member);
 }
