@@ -184,7 +184,8 @@ int outputValues(Session &session, const Invocation &given,
 
 /// Explains why there is nothing to reveal, and ends the command. The values are either not ready,
 /// already revealed, or nonexistent.
-[[noreturn]] void explainNothing(Session &session, const QString &requestId, bool wasRevealed)
+[[noreturn]] void explainNothing(Session &session, const QString &requestId, const QString &key,
+                                 bool wasRevealed)
 {
     if (wasRevealed)
         stop(u"These values have already been revealed. To see them again, create a new request."_s,
@@ -192,6 +193,9 @@ int outputValues(Session &session, const Invocation &given,
     const auto request = session.orStop(fetchRequest(session, QUuid(requestId)));
     if (request.isPending() || request.status == api::RequestStatus::Approved)
         stop(u"The values are not ready yet. "_s + stateText(request), exit_codes::conflict);
+    // The agent may have finished since we listed the values.
+    if (request.isReadyToReveal() && !wrapsOf(session, requestId, key).empty())
+        stop(u"The values have just arrived. Run the command again."_s, exit_codes::conflict);
     stop(u"The request has no values to reveal. Its status is “%1”."_s.arg(
              terminalSafe(request.status.text())),
          exit_codes::notFound);
@@ -368,7 +372,7 @@ int revealRest(Session &session, const Invocation &given, ValueOpener &opener,
     progress.missing = keyNamesOf(wraps);
     revealedBefore.removeIf([&](const QString &key) { return progress.missing.contains(key); });
     if (wraps.empty() && saved.isEmpty())
-        explainNothing(session, requestId, !revealedBefore.isEmpty());
+        explainNothing(session, requestId, given.value(u"--key"_s), !revealedBefore.isEmpty());
     if (given.value(outputOption) == forShell)
         refuseKeysForShell(saved + progress.missing);
     // A value can only be revealed once, so check first that the file can be written.

@@ -189,25 +189,24 @@ void showSetsToPerson(const SubmittedSets &sets, bool suggestsWatch)
         print(u"Next: sbctl request watch "_s + shortIdOf(set.state.id));
 }
 
-/// Prints the set's first request for a script. Its ID is also the set's.
-void showFirstMember(Session &session, const VisibleSet &set)
+/// Prints the set's first request for a script, and returns it. Its ID is also the set's.
+AccessRequest showFirstMember(Session &session, const VisibleSet &set)
 {
     // Fetch the request again, because only its details include fields such as `approvals`. Fall
     // back to the response if the server has just become unavailable.
     const AccessRequest &first = set.members.front();
-    (void)showRequest(session, fetchRequest(session, first.id).value_or(first));
+    AccessRequest current = fetchRequest(session, first.id).value_or(first);
+    (void)showRequest(session, current);
+    return current;
 }
 
-void showSetsToProgram(Session &session, const SubmittedSets &sets, bool waits)
+void showSetsToProgram(const SubmittedSets &sets)
 {
     for (const VisibleSet &set : sets)
         printSubmittedSet(set, printError);
     warnOfMembers(sets);
     if (sets.size() > 1)
         printHowToApproveSets(sets, printError);
-    // JSON output must be a single document, so with --wait it only contains the final result.
-    if (!waits || session.form() != OutputForm::Json)
-        showFirstMember(session, sets.front());
 }
 
 QList<QUuid> setIdsOf(const SubmittedSets &sets)
@@ -249,14 +248,19 @@ int watchSets(Session &session, const SubmittedSets &sets)
 int finishSets(Session &session, const Invocation &given, const SubmittedSets &sets)
 {
     const bool waits = given.has(waitOption().name);
-    if (isForPrograms(session))
-        showSetsToProgram(session, sets, waits);
-    else
+    std::vector<AccessRequest> members = membersOfSets(sets);
+    if (isForPrograms(session)) {
+        showSetsToProgram(sets);
+        // JSON output must be a single document, so with --wait it only contains the final result.
+        // The request may have failed since the submission, and the exit code must agree with it.
+        if (!waits || session.form() != OutputForm::Json)
+            members.push_back(showFirstMember(session, sets.front()));
+    } else {
         showSetsToPerson(sets, !waits);
+    }
     if (waits)
         return watchSubmitted(setIdsOf(sets), true, [&] { return watchSets(session, sets); });
     // A set that needs no approvals starts right away, and any of its members can fail.
-    const std::vector<AccessRequest> members = membersOfSets(sets);
     const auto failed = std::ranges::find_if(members, [](const AccessRequest &member) {
         return member.status == api::RequestStatus::Failed;
     });

@@ -44,13 +44,17 @@ ScriptedResponse forward(const QUrl &server, const ScriptedRequest &request)
     return response;
 }
 
+QJsonObject asFailed(QJsonObject request)
+{
+    request.insert(u"status"_s, u"failed"_s);
+    request.insert(u"failure_reason"_s, u"It can't start."_s);
+    return request;
+}
+
 QByteArray withFirstMemberFailed(const QByteArray &body)
 {
     QJsonArray members = QJsonDocument::fromJson(body).array();
-    QJsonObject first = members.first().toObject();
-    first.insert(u"status"_s, u"failed"_s);
-    first.insert(u"failure_reason"_s, u"It can't start."_s);
-    members.replace(0, first);
+    members.replace(0, asFailed(members.first().toObject()));
     return QJsonDocument(members).toJson();
 }
 
@@ -68,6 +72,9 @@ class TestSbctlSetSubmission : public QObject
     /// If set, the next submission's response waits for `m_release`.
     std::atomic<bool> m_holdsResponse = false;
     std::atomic<bool> m_failsFirstMember = false;
+    std::atomic<bool> m_failsFetchedRequest = false;
+    /// If set, the next list of a request's values is empty, as it is before the agent finishes.
+    std::atomic<bool> m_hidesWraps = false;
     /// If positive, the relay refuses the submission that brings it to zero.
     std::atomic<int> m_submissionsUntilRefusal = 0;
     std::atomic<bool> m_refusesRequestDetails = false;
@@ -82,6 +89,12 @@ class TestSbctlSetSubmission : public QObject
             (request.target.startsWith("/api/v1/requests/") || request.target.contains("set_id=")))
             return {.status = 403};
         ScriptedResponse response = forward(server, request);
+        if (request.target.endsWith("/wraps") && m_hidesWraps.exchange(false))
+            response.body = "[]";
+        if (request.method == "GET" && request.target.startsWith("/api/v1/requests/") &&
+            m_failsFetchedRequest.exchange(false))
+            response.body =
+                QJsonDocument(asFailed(QJsonDocument::fromJson(response.body).object())).toJson();
         if (request.target != submitPath)
             return response;
         if (m_holdsResponse.exchange(false) && !m_release.tryAcquire(1, deadlineMs))
@@ -394,10 +407,21 @@ private Q_SLOTS:
 
     void anyMemberThatFailsRightAwayFailsTheCommand()
     {
-        m_failsFirstMember = true;
-        VERIFY_MATCH(m_site->run(u"change /shop/prod/ --generate A --generate B --reason x"_s),
-                     u"(?s)^1 .*failed. It can't start."_s);
-        VERIFY_MATCH(m_site->run(u"request cancel "_s + newestSet()), u"^0 "_s);
+        for (std::atomic<bool> *fails : {&m_failsFirstMember, &m_failsFetchedRequest}) {
+            *fails = true;
+            VERIFY_MATCH(m_site->run(u"change /shop/prod/ --generate A --generate B --reason x"_s),
+                         u"(?s)^1 .*failed. It can't start."_s);
+            VERIFY_MATCH(m_site->run(u"request cancel "_s + newestSet()), u"^0 "_s);
+        }
+    }
+
+    void revealCanBeRetriedIfTheValuesArriveMeanwhile()
+    {
+        const QString id = m_site->json(u"request read /shop/dev/A --reason x"_s)[u"id"].toString();
+        VERIFY_MATCH(m_site->run(u"request watch "_s + id), u"^0 "_s);
+        m_hidesWraps = true;
+        VERIFY_MATCH(m_site->run(u"reveal "_s + id), u"^6 .*just arrived"_s);
+        VERIFY_MATCH(m_site->run(u"reveal "_s + id), u"^0 "_s);
     }
 
     void emptyValuesDoNotHideAPlaceholder()
