@@ -352,6 +352,7 @@ private Q_SLOTS:
 
     void valuesAreShownInPlaceOfTheState()
     {
+        m_site->lookUpKeys(u"web/prod/shown"_s);
         VERIFY_MATCH(m_site->sbctl.shownBy(u"developer"_s, u"secret show eu:web/prod/shown"_s),
                      u"  DB_PASSWORD +hidden\n  OPTION_1 +3000\n"_s);
         // This time the keys are known, so sbctl has no reason to poll for them.
@@ -387,10 +388,12 @@ private Q_SLOTS:
 
     void listOfRequestsHasALinePerKey()
     {
-        for (const QString &name : {u"first"_s, u"second"_s})
-            VERIFY_MATCH(m_site->run(u"change eu:web/qa/%1 --reason x --env-file %2"_s.arg(
+        for (const QString &name : {u"web/qa/first"_s, u"web/qa/second"_s}) {
+            m_site->lookUpKeys(name);
+            VERIFY_MATCH(m_site->run(u"change eu:%1 --reason x --env-file %2"_s.arg(
                              name, m_site->fileWith("OPTION_1=7\n"))),
                          u"^0 "_s);
+        }
         Terminal terminal = approval({u"--alike"_s});
         QVERIFY2(replyTo(terminal, "[y/N]", "n"), terminal.shown());
         VERIFY_MATCH(terminal.lines().join(u'\n'), u"web/qa/first\n    OPTION_1  1 → 7\n"_s);
