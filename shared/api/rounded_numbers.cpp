@@ -5,6 +5,8 @@
 #include <charconv>
 #include <ranges>
 
+#include <QByteArrayView>
+
 namespace sb::api {
 
 namespace {
@@ -21,8 +23,10 @@ auto significantDigitsOf(std::string_view number)
 /// Returns whether the number still has the same value when it's parsed as a double and printed.
 bool fitsDouble(std::string_view number)
 {
-    double parsed = 0;
-    if (std::from_chars(number.begin(), number.end(), parsed).ec != std::errc())
+    // We can't use std::from_chars, because on macOS it parses doubles only since version 26.
+    bool isInRange = false;
+    const double parsed = QByteArrayView(number.data(), std::ssize(number)).toDouble(&isInRange);
+    if (!isInRange)
         return false;
     std::array<char, 32> printed{};
     const auto result =
