@@ -6,7 +6,7 @@ import {copy} from './clipboard.js';
 import {button, h, setText, update} from './dom.js';
 import {envLine} from './env_text.js';
 import {faultLine, runner} from './forms.js';
-import {secretText} from './request_text.js';
+import {secretText, warningText} from './request_text.js';
 import {reloadData} from './router.js';
 import {maxClockError, secondsUntil} from './time.js';
 import {download} from './value_files.js';
@@ -74,6 +74,13 @@ function stateText({isCopied, isSaved, isBinary, text}) {
 }
 
 /**
+ * Returns the warnings that a set member's values may be outdated. Its other warnings are left over from when it was pending.
+ * @param {AccessRequest} member
+ */
+const valueWarnings = (member) => member.warnings.filter((code) => code === 'read_before_change' || code === 'changed_after_read')
+  .map((code) => `${secretText(member)}: ${warningText(member, code)}`);
+
+/**
  * @param {string} requestId
  * @param {() => void} wiped
  */
@@ -91,12 +98,15 @@ export function revealedValues(requestId, wiped) {
   const asked = new Map();
   /** @type {Set<string>} The wrap IDs of all values that have arrived, including those that were cleared since. */
   const received = new Set();
+  /** @type {Set<string>} The server stops warning once the values are revealed, but the page still holds them. */
+  const warnings = new Set();
   const list = h('ul', {class: 'values'});
   const all = h('div', {class: 'buttons'});
   const fault = faultLine();
   const statusLine = h('p', {class: 'unseen', role: 'status'});
   const note = h('p', {hidden: true});
-  const element = h('section', {class: 'card', hidden: true}, h('h2', {}, 'Values'), note,
+  const remarks = h('div', {class: 'remarks'});
+  const element = h('section', {class: 'card', hidden: true}, h('h2', {}, 'Values'), note, remarks,
     h('p', {class: 'hint'},
       'You can reveal each value once. When you switch to another tab or app, ' +
       'whatever you copied last is cleared from this page and the rest is hidden.'),
@@ -231,6 +241,7 @@ export function revealedValues(requestId, wiped) {
 
   function draw() {
     element.hidden = wraps.length === 0;
+    update(remarks, ...[...warnings].map((text) => h('p', {class: 'remark warning'}, text)));
     update(list, ...wraps.map(row));
     update(all, wraps.filter(waits).length > 1 && button('Reveal all', () => run(() => reveal(wraps.filter(waits)))),
       ...held.size > 1 && !wraps.some(waits)
@@ -253,6 +264,7 @@ export function revealedValues(requestId, wiped) {
       const [listed, loaded] = await Promise.all([get(`requests/${requestId}/wraps`, {with_set: 'true'}), loadingMembers]);
       // Keep the members that we already know, because the page may still hold their values.
       members = new Map([...members, ...loaded.map((each) => /** @type {const} */ ([each.id, each]))]);
+      for (const text of loaded.flatMap(valueWarnings)) warnings.add(text);
       const gone = wraps.filter(({id}) => (held.has(id) || asked.has(id)) && !listed.some((each) => each.id === id));
       wraps = [...listed.filter((wrap) => wrap.request_id === requestId || members.has(wrap.request_id)), ...gone];
       draw();

@@ -405,6 +405,10 @@ private Q_SLOTS:
         // Any member's page has the values, even if its own request is still pending.
         test::Visitor &person = visit(u"/requests/"_s + ids[3], u"developer"_s);
         person.expect(u"all('.values li').length === 4"_s);
+        m_fixture->post(m_fixture->submit(u"developer"_s, refs[0], oneValue), u"approve"_s,
+                        u"carla"_s);
+        const QString warning = refs[0] + u": The secret was changed or deleted after this read"_s;
+        person.see(warning);
         person.press(u"Reveal all"_s);
         for (const QString &row :
              {u"PASSWORD in %1:old"_s.arg(refs[0]), u"PASSWORD in %1:second"_s.arg(refs[1]),
@@ -419,6 +423,7 @@ private Q_SLOTS:
         person.saveDownloadsIn(downloads.path());
         person.press(u"Save all as .env…"_s);
         person.see(u"Saved 2 of 4 values. These would have the same name in a .env file"_s);
+        person.see(warning);
         QFile file(downloads.filePath(u"values.env"_s));
         QTRY_VERIFY(file.size() > 0);
         QVERIFY(file.open(QIODevice::ReadOnly));

@@ -235,7 +235,10 @@ void RequestDetail::refresh()
 
 void RequestDetail::followChange(const ReceivedEvents &events)
 {
-    if (mayChangeRequest(events, m_request))
+    const auto mayChange = [&events](const api::AccessRequest &request) {
+        return mayChangeRequest(events, request);
+    };
+    if (mayChange(m_request) || std::ranges::any_of(m_members, mayChange))
         m_changes.noteChange();
 }
 

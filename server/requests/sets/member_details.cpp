@@ -38,6 +38,12 @@ void copyDetails(const api::AccessRequest &from, api::AccessRequest &to)
     to.maySeeSecret = from.maySeeSecret;
 }
 
+std::vector<domain::AccessRequest *> pointersTo(std::vector<domain::AccessRequest> &requests)
+{
+    const auto addressOf = [](domain::AccessRequest &one) { return &one; };
+    return requests | std::views::transform(addressOf) | std::ranges::to<std::vector>();
+}
+
 } // namespace
 
 std::vector<domain::AccessRequest>
@@ -57,6 +63,7 @@ RequestQuery::completeMany(storage::Transaction &tx, const domain::Caller &calle
         request.mayUndo = offersUndo(tx, caller, request);
         addFolderNote(tx, caller, request);
     }
+    markOutdatedReads(tx, pointersTo(requests));
     return requests;
 }
 
@@ -75,10 +82,7 @@ void RequestQuery::addMemberDetails(storage::Transaction &tx, const domain::Call
         opened->request.waitsForSet = member.waitsForSet;
     }
     auto completed = completeMany(tx, caller, all, &set);
-    const auto addressOf = [](domain::AccessRequest &one) { return &one; };
-    const auto each = completed | std::views::transform(addressOf) | std::ranges::to<std::vector>();
-    markOutdatedReads(tx, each);
-    m_plainChanges.addValues(tx, caller, each);
+    m_plainChanges.addValues(tx, caller, pointersTo(completed));
     for (const auto &[details, member] : std::views::zip(completed, members))
         copyDetails(details, member);
 }

@@ -403,6 +403,29 @@ private Q_SLOTS:
         QCOMPARE(listings, 1U);
     }
 
+    void revealWarnsIfAnySecretOfTheSetChangedAfterItsRead()
+    {
+        ConsoleFixture fixture;
+        SampleShop shop(fixture.broker);
+        const QStringList refs = shop.addSecrets(u"shop/prod/db-"_s, 2);
+        const QByteArray read = R"({"target_keys":["PASSWORD"]})";
+        const QStringList ids = shop.vault.submitSet({{refs[0], read}, {refs[1], read}});
+        for (const QString &id : ids)
+            fixture.broker.approve(id);
+        shop.vault.work();
+        InboxPage *inbox = inboxOf(fixture, u"developer"_s);
+        QTRY_VERIFY(fixture.session().isLive());
+        QTRY_COMPARE(inbox->detail().members().size(), 2U);
+        test::settle(fixture.session());
+        shop.vault.execute(refs[1], R"({"key_values":{"PASSWORD":"rotated-4711"}})");
+        QTRY_VERIFY(std::ranges::any_of(inbox->detail().members(), [](const auto &member) {
+            return member.warnings.contains(u"changed_after_read"_s);
+        }));
+        press(inbox, u"reveal"_s);
+        expectText(fixture.dialog<console::RevealDialog>(),
+                   refs[1] + u": The secret was changed or deleted after this read"_s);
+    }
+
     void endedAccessNoLongerOffersUnrevealedValues()
     {
         ConsoleFixture fixture;
