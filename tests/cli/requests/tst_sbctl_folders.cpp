@@ -470,18 +470,19 @@ private Q_SLOTS:
     void copyStopsIfASourceChangesAfterItsRead()
     {
         const auto copy = m_site->open(
-            u"copy /shop/prod/ params:/stale/ API_URL DB_PASSWORD --reason x --yes --anyway"_s);
+            u"copy /shop/prod/ params:/stale/ DB_PASSWORD API_URL --reason x --yes --anyway"_s);
         QVERIFY2(copy->has("read 2 secrets"), copy->shown());
         const QStringList reads = m_site->pending();
         m_site->approve(reads.first(1));
         QTRY_COMPARE(statusesOf(reads.first()), u"executed pending"_s);
         const QString change =
-            m_site->json(u"change /shop/prod/ --generate API_URL --reason x"_s)[u"id"].toString();
+            m_site->json(u"change /shop/prod/ --generate DB_PASSWORD --reason x"_s)[u"id"]
+                .toString();
         m_site->approve({change});
         VERIFY_MATCH(run(u"request watch "_s + change), u"^0 "_s);
         m_site->approve(reads.sliced(1));
         QVERIFY2(copy->exitCode() == 6 && copy->has("changed or deleted after"), copy->shown());
-        QVERIFY(m_site->parameters.versions(u"/stale/API_URL"_s).empty());
+        QVERIFY(m_site->parameters.versions(u"/stale/DB_PASSWORD"_s).empty());
     }
 
     void aCopyCanCrossStores()
