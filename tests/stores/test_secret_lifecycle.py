@@ -434,9 +434,10 @@ class InKubernetes(BusyLife, unittest.TestCase):
             ended = self.ended("developer", f"/requests/{request['id']}")
             self.assertEqual(self.values(ref)["OTHER"], "2")
             if ended["status"] != "executed":
-                self.assertIn("was deleted", ended["failure_reason"])
+                self.assertRegex(ended["failure_reason"], "was deleted|someone changed the secret in the store")
+                self.assertEqual(self.values(ref)["K"], "old")
                 failed += 1
-        print(f"SB_TEST_SEED={SEED}: {failed} of {len(refs)} changes found no Secret")
+        print(f"SB_TEST_SEED={SEED}: {failed} of {len(refs)} changes found no Secret, or its replacement")
 
 
 if __name__ == "__main__":
