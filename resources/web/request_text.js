@@ -179,6 +179,13 @@ export function warningRemarks(request, codes = request.warnings) {
   return codes.filter((code) => code !== 'undoes_a_change').map((code) => h('p', {class: `remark ${toneOfCode(code)}`}, warningText(request, code)));
 }
 
+/**
+ * Returns the warnings that a set member's values may be outdated. Its other warnings are left over from when it was pending.
+ * @param {AccessRequest} member
+ */
+export const valueWarnings = (member) => member.warnings.filter((code) => code === 'read_before_change' || code === 'changed_after_read')
+  .map((code) => `${secretText(member)}: ${warningText(member, code)}`);
+
 /** @param {AskedValue} value */
 export const supplierText = (value) => value.email ? personText(value.name, value.email) : 'someone with a link';
 

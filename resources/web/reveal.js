@@ -6,7 +6,7 @@ import {copy} from './clipboard.js';
 import {button, h, setText, update} from './dom.js';
 import {envLine} from './env_text.js';
 import {faultLine, runner} from './forms.js';
-import {secretText, warningText} from './request_text.js';
+import {secretText, valueWarnings} from './request_text.js';
 import {reloadData} from './router.js';
 import {maxClockError, secondsUntil} from './time.js';
 import {download} from './value_files.js';
@@ -72,13 +72,6 @@ function stateText({isCopied, isSaved, isBinary, text}) {
   return state + (isBinary ? ' The value is not text. Show and Copy use base64, and Save downloads the raw bytes.' : '') +
     (text ? '' : ' The value is empty.');
 }
-
-/**
- * Returns the warnings that a set member's values may be outdated. Its other warnings are left over from when it was pending.
- * @param {AccessRequest} member
- */
-const valueWarnings = (member) => member.warnings.filter((code) => code === 'read_before_change' || code === 'changed_after_read')
-  .map((code) => `${secretText(member)}: ${warningText(member, code)}`);
 
 /**
  * @param {string} requestId
