@@ -180,7 +180,7 @@ export function warningRemarks(request, codes = request.warnings) {
 }
 
 /**
- * Returns the warnings that a set member's values may be outdated. Its other warnings are left over from when it was pending.
+ * Returns a set member's warnings about outdated values. Any others are left over from when it was pending.
  * @param {AccessRequest} member
  */
 export const valueWarnings = (member) => member.warnings.filter((code) => code === 'read_before_change' || code === 'changed_after_read')

@@ -69,7 +69,7 @@ const std::vector<CountedRead> &countedReads()
         {"/api/v1/users/me", "", 1},
         {"/api/v1/auth/second-factor", "", 2},
         {"/api/v1/permissions", "", 1},
-        // An approver's results of the value checks take two more for a pending change.
+        // Two of these load a pending change's value checks for an approver.
         {"/api/v1/requests/{id}", "request", 7},
         {"/api/v1/roles/{id}", "role", 5},
         {"/api/v1/workflows/{id}", "workflow", 2},
